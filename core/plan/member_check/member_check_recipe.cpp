@@ -33,8 +33,9 @@ const std::vector<ManagedFile> &memberProgramFiles()
 {
     static const std::vector<ManagedFile> all = [] {
         std::vector<ManagedFile> files;
-        for (const char *name : {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py",
-                                 "member_probes.py", "member_shutdown.py", "member_fence.py", "member_check.py"})
+        for (const char *name :
+             {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py", "member_probes.py",
+              "member_shutdown.py", "member_fence.py", "member_timelines.py", "member_check.py"})
             files.push_back({MemberCheckNames::moduleDirectory + QStringLiteral("/") + QLatin1String(name),
                              Secret(memberFileHeader + hostScript(name).toUtf8())});
         files.push_back(memberLauncher(MemberCheckNames::walProgram, "-S ", "wal_transfer.py"));

@@ -38,6 +38,14 @@ suspend_process() {
     undo+=("as_root $1 kill -CONT $2")
     as_root "$1" kill -STOP "$2"
 }
+patronictl_on() { as_root "$1" timeout 60 patronictl -c "/etc/patroni_$cluster.yml" "${@:2}" >/dev/null; }
+# HOST MATCH: drops the incoming packets that match, in nft's syntax
+drop_packets() {
+    undo+=("as_root $1 nft delete table ip fault")
+    as_root "$1" nft "add table ip fault; add chain ip fault in { type filter hook input priority -10; }; add rule ip fault in $2 drop"
+}
+# HOST SOURCE-ADDRESS PACKETS-PER-SECOND
+throttle() { drop_packets "$1" "ip saddr $2 limit rate over $3/second"; }
 # NUMBER: completes so many WAL segments
 fill_segments() { sql "$(for _ in $(seq "$1"); do echo "select pg_logical_emit_message(false, 'filler', ''); select pg_switch_wal();"; done)" >/dev/null; }
 # The limit of two fences in an hour would otherwise make one case depend on another.
@@ -86,6 +94,16 @@ case_etcd-hangs() {
     for member in "${members[@]}"; do suspend_unit "$member" etcd; done
     outlast 45
 }
+# Each member runs for one second in four.
+case_etcd-is-slow() {
+    for member in "${members[@]}"; do
+        undo+=("as_root $member systemctl stop stutter" "as_root $member systemctl kill --signal=CONT etcd")
+        as_root "$member" systemd-run -q --collect --unit stutter -p RuntimeMaxSec=200 sh -c \
+            'while systemctl kill --signal=STOP etcd && sleep 3 && systemctl kill --signal=CONT etcd; do sleep 1; done'
+    done
+    outlast 60
+    leader_has_not_changed
+}
 
 # The old leader stays down, so the new one must archive what it has received.
 case_failover-without-repository() {
@@ -113,7 +131,9 @@ case_switchover-without-repository() {
     run switchover --yes
     writes_resume 30
     await 60 "status reports the backlog" has_alert wal-backlog "$primary"
+    as_root "$primary" systemctl stop "member_check_$cluster"
     refused_with archiving-failed remove "$primary" --keep-etcd --dry-run
+    as_root "$primary" systemctl start "member_check_$cluster"
     restore_has_every_row "${members[@]}"
 }
 # The repository's name is the only one that the members resolve.
@@ -168,6 +188,41 @@ case_timeline-not-reused() {
     writes_resume 30
     [[ -n $(ledger_rows "timeline == \"T$(printf %08X $((own + 2)))\"") ]] || die "the new timeline is not $((own + 2))"
 }
+# A member that was down during a switchover is promoted by hand, while the others and the repository are down.
+case_timeline-never-seen() {
+    local stale other used
+    stale=$(a_replica) other=$(printf '%s\n' "${members[@]}" | grep -vx -e "$primary" -e "$stale")
+    as_root app1 systemctl kill --signal=STOP ledger
+    undo+=("as_root app1 systemctl kill --signal=CONT ledger")
+    ledger_rows 1 >"$work/ledger.acknowledged"
+    await 30 "$stale has every row" members_have_ledger "$stale"
+    allow_asynchronous_loss
+    as_root "$stale" systemctl stop "patroni_$cluster" "member_check_$cluster"
+    patronictl_on "$primary" switchover --candidate "$other" --force
+    timeline_of() { superuser "$1" app 'select left(pg_walfile_name(pg_current_wal_lsn()), 8)'; }
+    await 60 "$other is promoted" timeline_of "$other"
+    used=$(timeline_of "$other")
+    await 60 "its history file is archived" as_root "$other" test -e "/data1/data_$cluster/pg_wal/archive_status/$used.history.done"
+    for member in "$primary" "$other"; do
+        as_root "$member" systemctl stop "patroni_$cluster"
+        undo+=("as_root $member systemctl start patroni_$cluster")
+    done
+    cut_off s3
+    as_root "$stale" systemctl start "patroni_$cluster" "member_check_$cluster"
+    is_promoted() { timeline_of "$stale" || { patronictl_on "$stale" failover --candidate "$stale" --force && false; }; }
+    await 180 "$stale is promoted" is_promoted
+    ((0x$(timeline_of "$stale") > 0x$used)) || die "timeline $used was used twice"
+    lacks -E "^$((0x$used))\s" -- as_root "$stale" cat "/data1/data_$cluster/pg_wal/$(timeline_of "$stale").history" || die "its history includes timeline $used"
+}
+# Downloads and uploads make progress, but slowly.
+case_repository-is-slow() {
+    for member in "${members[@]}"; do throttle "$member" "$(lab_address 2)" 20; done
+    fill_segments 2
+    run switchover --yes
+    writes_resume 30
+    end_fault
+    restore_has_every_row "${members[@]}"
+}
 
 case_leader-disk-hangs() {
     forget_fences
@@ -211,6 +266,41 @@ case_patroni-hangs() {
     suspend_unit "$primary" --kill-whom=main "patroni_$cluster"
     outlast 45
 }
+case_patroni-dies() {
+    as_root "$primary" systemctl kill --signal=KILL --kill-whom=main "patroni_$cluster"
+    outlast 45
+    leader_has_not_changed
+}
+case_member-check-stops() {
+    suspend_unit "$primary" "member_check_$cluster"
+    await 120 "status reports it" has_alert member-check "$primary"
+    as_root "$primary" systemctl kill --signal=KILL "member_check_$cluster"
+    await 60 "systemd restarts it" check_reports "$primary" "j['time'] > $EPOCHSECONDS"
+    leader_has_not_changed
+}
+# pg_wal is on another disk.
+case_data-disk-hangs() {
+    forget_fences
+    freeze "$primary" /data1
+    await 40 "status reports the stall" is_unhealthy_with commits-stalled "$primary"
+    await 360 "the leader fences itself" check_reports "$primary" 'j["fence"].get("kind") == "disk"'
+    writes_resume
+}
+# A suspended howdahctl keeps its host locks. The fence follows when it is killed.
+case_hang-during-operation() {
+    local running
+    forget_fences
+    "$howdahctl" restart "$project" "$(a_replica)" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes >/dev/null 2>&1 &
+    running=$!
+    undo+=("kill -KILL $running")
+    timeout 60 "$lab" exec "$primary" sh -c 'until pgrep -f "^tail -s 0.5 --pid" >/dev/null; do sleep 0.05; done' || die "the operation takes no lock"
+    kill -STOP "$running"
+    freeze "$primary" "$wal_disk"
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "operation"'
+    kill -KILL "$running"
+    await 90 "it fences itself when the operation has ended" check_reports "$primary" 'j["fence"].get("active")'
+    writes_resume
+}
 case_standby-disk-hangs() {
     local standby
     forget_fences
@@ -227,13 +317,38 @@ case_promotion-hangs() {
     local candidate
     candidate=$(a_replica)
     suspend_process "$candidate" "$(superuser "$candidate" app "select pid from pg_stat_activity where backend_type = 'startup'")"
-    as_root "$primary" timeout 60 patronictl -c "/etc/patroni_$cluster.yml" switchover --candidate "$candidate" --force >/dev/null 2>&1 || true
+    patronictl_on "$primary" switchover --candidate "$candidate" --force 2>/dev/null || true
     await 90 "status reports the promotion" is_unhealthy_with promotion-stalled "$candidate"
 }
 
 case_balancer-cannot-reach-leader() { cut_off "$(holder)" "$primary" && writes_resume 60; }
 case_pooler-hangs() { suspend_unit "$(holder)" "pgbouncer_$cluster@*" && writes_resume 60; }
 case_haproxy-hangs() { suspend_unit "$(holder)" haproxy && writes_resume 60; }
+case_no-balancer-reaches-leader() {
+    cut_off "$primary" lb1 lb2
+    has_alerts() { alert_kinds | tee "$work/alerts" && grep -qvx healthy "$work/alerts"; }
+    await 60 "status reports it" has_alerts
+    await 60 "the fault has lasted 30 s" awk -v until=$((EPOCHSECONDS + 30)) 'BEGIN { srand(); exit srand() < until }'
+    leader_has_not_changed
+    address_has_not_moved
+    run switchover --yes
+    writes_resume 60
+}
+case_keepalived-hangs() {
+    suspend_unit "$(holder)" "keepalived_$cluster"
+    await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
+    writes_resume 30
+}
+case_vrrp-is-blocked() {
+    for host in lb1 lb2; do drop_packets "$host" 'ip protocol vrrp'; done
+    await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
+    writes_resume 30
+}
+case_replicas-are-slow() {
+    for member in "${members[@]}"; do [[ $member == "$primary" ]] || drop_packets "$member" "tcp sport 5432 limit rate over 3/second"; done
+    outlast 45
+    leader_has_not_changed
+}
 
 case_saturation() {
     local host

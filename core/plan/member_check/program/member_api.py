@@ -56,6 +56,9 @@ class Etcd:
                 return answer
         raise ConnectionError("no etcd member is responding")
 
+    def get(self, key: str) -> str:
+        return "".join(base64.b64decode(pair.get("value", "")).decode() for pair in self.call("range", key=key).get("kvs", []))
+
     def put(self, key: str, value: Dict[str, Any]) -> None:
         self.call("put", key=key, value=json.dumps(value))
 

@@ -7,12 +7,13 @@ import threading
 import time
 from typing import Any, Callable, Dict, List
 
-from member_api import Settings
+from member_api import Etcd, Settings
 from member_fence import Fence, fatal_fault, lowest_eligible_lsn
 from member_probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
 from member_processes import log, read, replace_file
 from member_shutdown import ShutdownWatch
-from wal_backlog import Wal, archive_backlog, cache_later_histories, waiting_in
+from member_timelines import SharedHistories, cache_archived_histories
+from wal_backlog import Wal, archive_backlog, waiting_in
 
 REPORT_SECONDS = 15  # that a fault must last
 
@@ -48,6 +49,7 @@ class MemberCheck:
         self.disks, self.server, self.activity = DiskProbe(settings), ServerProbe(settings), ActivityProbe(settings)
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
         self.fence = Fence(settings, self.state.get("fence", {}))
+        self.histories = SharedHistories(Etcd(settings))
         self.backlog: Dict[str, Any] = {}
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
         self.last_unhealthy = self.last_standby = time.monotonic()
@@ -101,7 +103,12 @@ class MemberCheck:
 
     def cache_histories(self) -> None:
         if self.activity.is_in_cluster():
-            cache_later_histories(Wal(self.settings.cluster, self.settings.data))
+            cache_archived_histories(Wal(self.settings.cluster, self.settings.data))
+
+    def share_histories(self) -> None:
+        if os.path.exists(self.settings.data + "/global/pg_control"):
+            is_in_cluster = self.activity.is_in_cluster()
+            self.histories.run(Wal(self.settings.cluster, self.settings.data), is_in_cluster, is_in_cluster and not self.activity.sample["standby"])
 
     def write_state(self) -> None:
         now = time.monotonic()
@@ -131,6 +138,7 @@ def main() -> None:
     repeat(1, check.write_state)
     if check.settings.archives:
         repeat(2, check.note_lost_leader)
+        repeat(2, check.share_histories)
         repeat(5, check.count_backlog)
         repeat(5, check.archive_backlog)
         repeat(60, check.cache_histories)

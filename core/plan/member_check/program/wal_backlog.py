@@ -59,7 +59,7 @@ class Wal:
     def __init__(self, stanza: str, data: str) -> None:
         self.stanza, self.data, self.directory, self.segment_size = stanza, data, data + "/pg_wal", 0
         # A major upgrade changes the system identifier, and starts again with timeline 1.
-        system = number_at(data + "/global/pg_control", 0)
+        self.system = system = number_at(data + "/global/pg_control", 0)
         self.work, beside_wal = ("%s/wal_transfer_%s" % (os.path.dirname(os.path.realpath(path)), stanza) for path in (data, self.directory))
         # A backlog from before pg_wal moved to its own disk is finished first.
         if os.path.islink(self.directory) and os.access(os.path.dirname(beside_wal), os.W_OK) and not waiting_in("%s/backlog-%d" % (self.work, system)):
@@ -126,7 +126,7 @@ def keep_unarchived(wal: Wal) -> None:
 def archive_backlog(wal: Wal) -> None:
     """For a server that streams or is the primary, so that its history files are the cluster's. Stops at the first failure."""
     names = waiting_in(wal.backlog)
-    # A manual failover can reuse the number of a timeline that was never archived. The abandoned one would then block the archive.
+    # A restore can reuse the number of a timeline that was never archived. The abandoned one would then block the archive.
     reused = {name[:8] for name in names
               if name.endswith(".history") and read("%s/%s" % (wal.directory, name)) not in ("", read("%s/%s" % (wal.backlog, name)))}
     for name in reversed(names):
@@ -183,18 +183,3 @@ def requeue_received(wal: Wal, history: str) -> None:
     processes = int((re.findall(r"(?m)^process-max=(\d+)", read(CONFIG)) or [1])[0])
     for name in archived[:max(0, len(archived) - 2 * (processes - 1))]:
         os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))
-
-
-def cache_later_histories(wal: Wal) -> None:
-    """A promotion takes the first timeline that has no history file, so it needs those of the repository even while that is down."""
-    os.makedirs(wal.histories, exist_ok=True)
-    own = max([int(name[:8], 16) for name in os.listdir(wal.directory) if name.endswith(".history")] + [1])
-    for timeline in range(own + 1, own + 1000):
-        name = "%08X.history" % timeline
-        path = "%s/%s" % (wal.histories, name)
-        if not os.path.exists(path):
-            if subprocess.call(wal.pgbackrest("--no-archive-async", "--io-timeout=15", "--log-level-console=off", "--log-level-stderr=off",
-                                              "archive-get", name, path + ".part")):
-                return
-            sync(path + ".part")
-            os.rename(path + ".part", path)

@@ -124,28 +124,39 @@ def await_download(wal: Wal, name: str, staged: str) -> "int | None":
         time.sleep(0.2 if is_down else 0.01)
 
 
+def only_tests_existence(name: str, trail: str) -> bool:
+    """PostgreSQL tests for one history file after another until one is missing. A standby then requests the last one again, to follow it."""
+    earlier = read(trail).split()
+    replace_file(trail, " ".join(earlier[-1:] + [name]))
+    return earlier != [name, "%08X.history" % (int(name[:8], 16) + 1)]
+
+
 def get(wal: Wal, name: str, path: str) -> int:
     """A standby tries its other sources after a failure, and then the archive again, so it still waits for WAL that only the archive has."""
     if os.path.isabs(path):  # pg_rewind does not try again
         return subprocess.call(get_command(wal, name, path))
     cached = "%s/%s" % (wal.histories, name)
-    staged = "%s/get-%s-%s" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0], name)
+    prefix = "%s/get-%s-" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0])
+    staged = prefix + name
     try:
         keep_unarchived(wal)
     except OSError as error:
         log("could not keep the unarchived WAL: %s" % error)
     os.makedirs(wal.histories, exist_ok=True)
+    # The cache only reserves numbers; see member_timelines.py. A standby must not follow such a timeline, whose WAL may be out of reach: promoted
+    # before the fork, it would write an invalid history. A server does not start if the newest timeline that it finds is an abandoned one.
+    may_use_cache = name.endswith(".history") and only_tests_existence(name, prefix + "trail") and not server_is("starting", wal.data)
     # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files never change.
-    if age(staged + ".missing") < MISSING_SECONDS or name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
+    if name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
         return NOT_FOUND
-    status = await_download(wal, name, staged)
+    is_known_missing = age(staged + ".missing") < MISSING_SECONDS
+    status = NOT_FOUND if is_known_missing else await_download(wal, name, staged)
     if status is None:
         log("the backup repository is unavailable; %s was not downloaded" % name)
-        # A server does not start if the newest timeline that it finds is an abandoned one.
-        return 0 if os.path.exists(cached) and not server_is("starting", wal.data) and copy(cached, path) else NOT_FOUND
-    if status == NOT_FOUND:
+    elif status == NOT_FOUND and not is_known_missing:
         replace_file(staged + ".missing", "")
-        return status
+    if status != 0:  # pgBackRest also reports a file as missing if one repository lacks it and the other fails
+        return 0 if may_use_cache and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
     if name.endswith(".history"):
         copy(staged, cached)
     try:
@@ -157,10 +168,18 @@ def get(wal: Wal, name: str, path: str) -> int:
     return 0
 
 
+def provide_skipped_histories(wal: Wal, history: str) -> None:
+    """A replica requests every history file up to the leader's, including those of the timelines that the promotion has skipped."""
+    for name in os.listdir(wal.histories) if os.path.isdir(wal.histories) else []:
+        if name.endswith(".history") and name < history and not os.path.exists("%s/%s" % (wal.directory, name)):
+            copy("%s/%s" % (wal.histories, name), "%s/%s" % (wal.directory, name))
+
+
 def push(wal: Wal, path: str) -> int:
     name, is_offline = os.path.basename(path), os.path.isabs(path)
     try:
         if name.endswith(".history"):
+            provide_skipped_histories(wal, name)
             requeue_received(wal, name)
     except OSError as error:
         log("could not queue the WAL of earlier timelines: %s" % error)

@@ -11,6 +11,7 @@ import tempfile
 import unittest
 import unittest.mock
 
+import member_timelines
 import wal_backlog
 import wal_transfer
 
@@ -34,6 +35,11 @@ MIB = 1 << 20
 
 def segment(number, timeline=1):
     return "%08X%016X" % (timeline, number)
+
+
+class FakeEtcd(dict):
+    def call(self, method, key, value):
+        self[key] = value
 
 
 class WalTransfer(unittest.TestCase):
@@ -84,9 +90,43 @@ class WalTransfer(unittest.TestCase):
 
     def test_history_files_outlast_the_repository_and_a_signal_does_not_abort_recovery(self):
         self.put("repository/00000002.history", "two")
-        wal_backlog.cache_later_histories(self.wal)
+        member_timelines.cache_archived_histories(self.wal)
         (self.root / "repository").rename(self.root / "gone")
         self.assertEqual([self.get("00000002.history"), self.get("00000003.history")], ["two", 1])
+
+    def test_a_cached_history_file_counts_when_the_repository_that_answers_lacks_it(self):
+        self.put("repository/00000002.history", "two")
+        member_timelines.cache_archived_histories(self.wal)
+        (self.root / "repository/00000002.history").unlink()
+        self.assertEqual([self.get("00000002.history"), self.get("00000002.history")], ["two", "two"])
+        self.put("data/postmaster.pid", "1\n" * 7 + "starting\n")
+        self.assertEqual(self.get("00000002.history"), 1)
+
+    def test_a_standby_does_not_follow_a_cached_timeline_but_skips_it_when_promoted(self):
+        self.put("wal_transfer_demo/history-7/00000002.history", "two")
+        search, promotion = (2, 3, 2), (2, 3)
+        self.assertEqual([self.get("0000000%d.history" % timeline) for timeline in search + promotion], ["two", 1, 1, "two", 1])
+        self.add_wal("00000003.history", "ready", "1\t0/1000100\tpromoted\n")
+        self.assertEqual(self.call("archive-push", "pg_wal/00000003.history"), 0)
+        self.assertEqual((self.root / "data/pg_wal/00000002.history").read_text(), "two")
+
+    def test_a_member_learns_from_etcd_of_timelines_that_it_never_saw(self):
+        etcd = FakeEtcd()
+        self.put("leader/data/global/pg_control", struct.pack("=Q", 7))
+        self.put("leader/wal_transfer_demo/history-7/00000002.history", "skipped")
+        self.put("leader/data/pg_wal/00000003.history", "three")
+        member_timelines.SharedHistories(etcd).run(wal_backlog.Wal("demo", f"{self.root}/leader/data"), True, True)
+        member_timelines.SharedHistories(etcd).run(self.wal, False, False)
+        (self.root / "repository").rmdir()
+        self.assertEqual([self.get("0000000%d.history" % timeline) for timeline in (2, 3, 4)], ["skipped", "three", 1])
+
+    def test_only_the_primary_replaces_a_history_file_in_etcd(self):
+        key = "/howdah/demo/timelines/7/00000002.history"
+        etcd = FakeEtcd({key: "abandoned"})
+        self.put("data/pg_wal/00000002.history", "restored")
+        for is_primary, expected in ((False, "abandoned"), (True, "restored")):
+            member_timelines.SharedHistories(etcd).run(self.wal, True, is_primary)
+            self.assertEqual(etcd, {key: expected})
 
     def test_a_shutdown_leaves_the_file_unarchived(self):
         self.add_wal(segment(1), "ready")
