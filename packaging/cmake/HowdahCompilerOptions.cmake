@@ -76,6 +76,8 @@ target_compile_options(howdah_options INTERFACE
     $<$<CXX_COMPILER_ID:GNU>:-Wlogical-op>
     # GCC also reports the fields that a designated initializer omits on purpose. clang still checks positional initializers.
     $<$<CXX_COMPILER_ID:GNU>:-Wno-missing-field-initializers>
+    # This one depends on the optimizer, so lint cannot find it, and GCC 12 wrongly reports a local std::stop_source.
+    $<$<CXX_COMPILER_ID:GNU>:-Wno-error=maybe-uninitialized>
     $<$<BOOL:${HOWDAH_WERROR}>:-Werror>)
 
 find_package(Threads REQUIRED)
