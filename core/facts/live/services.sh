@@ -175,6 +175,7 @@ FROM pg_stat_archiver LEFT JOIN LATERAL (SELECT count(*) AS files, min(modificat
     FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready') AS ready ON NOT pg_is_in_recovery() AND current_setting('archive_mode') <> 'off'"
 # What is in force in the server, and which file has the last word at its next start. What this very session, its role or its database set
 # for themselves covers the server's own value: that is read from the file then. The address rules are those of the file, read anew.
+# A parameter that waits for a restart is no fault. One that was removed from the file, as a restarted Patroni does with recovery_target, has no name.
 settings_sql="
 WITH line AS MATERIALIZED (SELECT *, lower(name) AS known FROM pg_file_settings),
     last AS (SELECT DISTINCT ON (known) * FROM line WHERE name IS NOT NULL ORDER BY known, seqno DESC),
@@ -187,7 +188,8 @@ SELECT jsonb_build_object(
         FROM seen LEFT JOIN last USING (known)),
     'faults', (SELECT jsonb_agg(jsonb_build_object('file', fault.file, 'line', fault.line, 'error', fault.error)) FROM (
         SELECT sourcefile, sourceline, concat_ws(': ', line.name, error) FROM line
-            WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM seen WHERE pending_restart AND seen.known = line.known)
+            WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM seen WHERE pending_restart
+                AND (seen.known = line.known OR line.name IS NULL AND split_part(error, chr(34), 2) = seen.name))
         UNION ALL SELECT current_setting('hba_file'), line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL)
         AS fault(file, line, error)))"
 

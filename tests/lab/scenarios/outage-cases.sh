@@ -44,8 +44,6 @@ drop_packets() {
     undo+=("as_root $1 nft delete table ip fault")
     as_root "$1" nft "add table ip fault; add chain ip fault in { type filter hook input priority -10; }; add rule ip fault in $2 drop"
 }
-# HOST SOURCE-ADDRESS PACKETS-PER-SECOND
-throttle() { drop_packets "$1" "ip saddr $2 limit rate over $3/second"; }
 # NUMBER: completes so many WAL segments
 fill_segments() { sql "$(for _ in $(seq "$1"); do echo "select pg_logical_emit_message(false, 'filler', ''); select pg_switch_wal();"; done)" >/dev/null; }
 # The limit of two fences in an hour would otherwise make one case depend on another.
@@ -136,15 +134,34 @@ case_switchover-without-repository() {
     as_root "$primary" systemctl start "member_check_$cluster"
     restore_has_every_row "${members[@]}"
 }
-# The repository's name is the only one that the members resolve.
-case_dns-hangs() {
+# PATTERN: the members look up the matching names with a server that does not answer.
+hang_dns() {
     cut_off s3
     for member in "${members[@]}"; do
         undo+=("as_root $member sh -c 'cat /root/hosts >/etc/hosts; : >/etc/resolv.conf'")
-        as_root "$member" sh -c "cp /etc/hosts /root/ && grep -v s3.howdah.test /root/hosts >/etc/hosts && echo nameserver $(lab_address 2) >/etc/resolv.conf"
+        as_root "$member" sh -c "cp /etc/hosts /root/ && grep -v '$1' /root/hosts >/etc/hosts && echo nameserver $(lab_address 2) >/etc/resolv.conf"
     done
+}
+# The repository's name is the only one that the members resolve.
+case_dns-hangs() {
+    hang_dns s3.howdah.test
     run switchover --yes
     writes_resume 30
+}
+# Open connections and Patroni's cached addresses keep the leader in place.
+case_member-names-hang() {
+    hang_dns 'pg[0-9]'
+    outlast 60
+}
+case_repository-is-full() {
+    undo+=("as_root pg1 rm -f /shared/filler")
+    as_root pg1 sh -c '! cat /dev/zero >/shared/filler' 2>/dev/null
+    fill_segments 2
+    await 180 "status reports it" has_alert archiving "$primary"
+    run switchover --yes
+    writes_resume 30
+    end_fault
+    restore_has_every_row "${members[@]}"
 }
 case_restart-without-repository() {
     cut_off s3
@@ -216,7 +233,7 @@ case_timeline-never-seen() {
 }
 # Downloads and uploads make progress, but slowly.
 case_repository-is-slow() {
-    for member in "${members[@]}"; do throttle "$member" "$(lab_address 2)" 20; done
+    for member in "${members[@]}"; do drop_packets "$member" "ip saddr $(lab_address 2) limit rate over 20/second"; done
     fill_segments 2
     run switchover --yes
     writes_resume 30
@@ -266,7 +283,10 @@ case_patroni-hangs() {
     suspend_unit "$primary" --kill-whom=main "patroni_$cluster"
     outlast 45
 }
+# Patroni then removes the recovery settings with which a promoted leader was started.
 case_patroni-dies() {
+    run switchover --yes
+    primary=$(leader)
     as_root "$primary" systemctl kill --signal=KILL --kill-whom=main "patroni_$cluster"
     outlast 45
     leader_has_not_changed
@@ -326,8 +346,7 @@ case_pooler-hangs() { suspend_unit "$(holder)" "pgbouncer_$cluster@*" && writes_
 case_haproxy-hangs() { suspend_unit "$(holder)" haproxy && writes_resume 60; }
 case_no-balancer-reaches-leader() {
     cut_off "$primary" lb1 lb2
-    has_alerts() { alert_kinds | tee "$work/alerts" && grep -qvx healthy "$work/alerts"; }
-    await 60 "status reports it" has_alerts
+    await 60 "status reports it" is_unhealthy_with balancer lb1
     await 60 "the fault has lasted 30 s" awk -v until=$((EPOCHSECONDS + 30)) 'BEGIN { srand(); exit srand() < until }'
     leader_has_not_changed
     address_has_not_moved
@@ -345,7 +364,8 @@ case_vrrp-is-blocked() {
     writes_resume 30
 }
 case_replicas-are-slow() {
-    for member in "${members[@]}"; do [[ $member == "$primary" ]] || drop_packets "$member" "tcp sport 5432 limit rate over 3/second"; done
+    for member in "${members[@]}"; do [[ $member == "$primary" ]] || drop_packets "$member" "tcp sport 5432 limit rate over 1 mbytes/second"; done
+    fill_segments 1
     outlast 45
     leader_has_not_changed
 }
