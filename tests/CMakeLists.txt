@@ -54,6 +54,8 @@ howdah_unit_tests(howdahctl LIBS howdah_remote howdah_test_support LABELS loopba
 add_dependencies(unit_howdahctl howdahctl)
 add_test(NAME unit_member_programs COMMAND python3 -B -m unittest discover -b -s "${CMAKE_CURRENT_SOURCE_DIR}/unit/plan/member_check" -p *_test.py)
 set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/core/plan/member_check/program")
+add_test(NAME unit_host_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/unit/host_programs")
+set_tests_properties(unit_host_programs PROPERTIES LABELS unit TIMEOUT 900 COST 90)
 
 # The window's tests mirror ui: one executable a folder, "wizard/hosts" in unit/ui/wizard_hosts. They need no display.
 if(HOWDAH_BUILD_DESKTOP)

@@ -4746,6 +4746,30 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Close it (howdahctl copies --close), or stop the server that runs on it.</source>
         <translation>Schließen Sie die Kopie (howdahctl copies --close), oder stoppen Sie den Server, der darauf läuft.</translation>
     </message>
+    <message>
+        <source>the table was not loaded, because these publications would send its rows to their subscribers: %1</source>
+        <translation>die Tabelle wurde nicht geladen, weil diese Publikationen ihre Zeilen an ihre Subskribenten senden würden: %1</translation>
+    </message>
+    <message>
+        <source>A subscriber stops at a table that it lacks, and would get the rows of one that it has twice. Recover the whole database under a new name, or recover to a dump file.</source>
+        <translation>Ein Subskribent bleibt bei einer Tabelle stehen, die ihm fehlt, und bekäme die Zeilen einer vorhandenen doppelt. Stellen Sie die ganze Datenbank unter einem neuen Namen oder in eine Dump-Datei wieder her.</translation>
+    </message>
+    <message>
+        <source>nothing was loaded, because a function failed with an empty search path: %1</source>
+        <translation>es wurde nichts geladen, weil eine Funktion mit leerem Suchpfad fehlschlug: %1</translation>
+    </message>
+    <message>
+        <source>For a table, run ALTER FUNCTION … SET search_path in the running cluster, and try again. For a database, restore with --only-copy, and read the copy with howdahctl copies --open.</source>
+        <translation>Führen Sie für eine Tabelle im laufenden Cluster ALTER FUNCTION … SET search_path aus und versuchen Sie es erneut. Stellen Sie eine Datenbank mit --only-copy wieder her und lesen Sie die Kopie mit howdahctl copies --open.</translation>
+    </message>
+    <message>
+        <source>could not analyze these tables: %1</source>
+        <translation>diese Tabellen ließen sich nicht analysieren: %1</translation>
+    </message>
+    <message>
+        <source>Remove the cause, then run ANALYZE on them. If an index calls a function that does not find an object, run ALTER FUNCTION … SET search_path.</source>
+        <translation>Beheben Sie die Ursache und führen Sie dann ANALYZE für sie aus. Ruft ein Index eine Funktion auf, die ein Objekt nicht findet, führen Sie ALTER FUNCTION … SET search_path aus.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Events</name>
@@ -16662,10 +16686,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>die Subskription {object} der Datenbank {database} wird deaktiviert und verliert ihre Position und ihre Tabellenliste</translation>
     </message>
     <message>
-        <source>After the upgrade, drop it and create it again.</source>
-        <translation>Löschen Sie sie nach dem Upgrade und legen Sie sie neu an.</translation>
-    </message>
-    <message>
         <source>{object} on {hosts} does not support PostgreSQL {to}: {detail}</source>
         <translation>{object} auf {hosts} unterstützt PostgreSQL {to} nicht: {detail}</translation>
     </message>
@@ -16768,10 +16788,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Remove the cause. If that is possible only after the upgrade, run howdahctl update then.</source>
         <translation>Beheben Sie die Ursache. Geht das erst nach dem Upgrade, führen Sie dann howdahctl update aus.</translation>
-    </message>
-    <message>
-        <source>vacuumdb failed in the rehearsal: {detail}</source>
-        <translation>vacuumdb ist in der Probe fehlgeschlagen: {detail}</translation>
     </message>
     <message>
         <source>Remove the cause before the upgrade; otherwise some tables will have no statistics.</source>
@@ -17092,6 +17108,34 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>cannot upgrade: WAL archiving on %1 is behind</source>
         <translation>Upgrade nicht möglich: Die WAL-Archivierung auf %1 ist im Rückstand</translation>
+    </message>
+    <message>
+        <source>To create %1 again, run: %2</source>
+        <translation>Um %1 neu anzulegen, führen Sie aus: %2</translation>
+    </message>
+    <message>
+        <source>These objects depended on the table, and were not recovered: %1.</source>
+        <translation>Diese Objekte hingen von der Tabelle ab und wurden nicht wiederhergestellt: %1.</translation>
+    </message>
+    <message>
+        <source>vacuumdb --all to analyze every table, then ANALYZE for each partitioned table</source>
+        <translation>vacuumdb --all, um jede Tabelle zu analysieren, dann ANALYZE für jede partitionierte Tabelle</translation>
+    </message>
+    <message>
+        <source>After the upgrade, drop it, truncate its tables, and create it again. Without the truncation, the new subscription duplicates rows or stops.</source>
+        <translation>Löschen Sie sie nach dem Upgrade, leeren Sie ihre Tabellen mit TRUNCATE und legen Sie sie neu an. Ohne das Leeren verdoppelt die neue Subskription Zeilen oder bleibt stehen.</translation>
+    </message>
+    <message>
+        <source>the schema of database {database} was not checked, because a dump of its {object} tables would take too many of the leader&apos;s locks</source>
+        <translation>das Schema der Datenbank {database} wurde nicht geprüft, weil ein Dump ihrer {object} Tabellen zu viele Sperren des Leaders belegen würde</translation>
+    </message>
+    <message>
+        <source>Rehearse the upgrade, which runs on a copy.</source>
+        <translation>Führen Sie eine Probe des Upgrades aus; sie arbeitet auf einer Kopie.</translation>
+    </message>
+    <message>
+        <source>could not analyze these tables in the rehearsal: {detail}</source>
+        <translation>diese Tabellen ließen sich in der Probe nicht analysieren: {detail}</translation>
     </message>
 </context>
 <context>

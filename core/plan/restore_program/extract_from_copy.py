@@ -16,9 +16,10 @@ import sys
 import tempfile
 from typing import Any, Dict, List, Union
 
-from restore_common import ORDER, Stop
+from restore_common import COPY, ORDER, Stop, output_of, program, run
 from restore_database import RecoveredDatabase
 from restore_server import Server
+from restore_settings import lock_settings
 from restore_table import RecoveredTable, check_table_destination
 from restore_transfer import Connection, MIB, sql_name, transfer
 
@@ -59,7 +60,7 @@ def extract(socket: str) -> Dict[str, Any]:
         subject.load(checked_leader())
     else:
         subject.report.update(dump_to_file(source, subject.selection() if isinstance(subject, RecoveredTable) else []))
-    return {key: value[:LONGEST_LIST] if isinstance(value, list) else value for key, value in subject.report.items()}
+    return {key: value[:LONGEST_LIST] if isinstance(value, list) and key != "missing" else value for key, value in subject.report.items()}
 
 
 def main() -> None:
@@ -70,7 +71,8 @@ def main() -> None:
             return
         with tempfile.TemporaryDirectory(prefix="howdah-extract.") as scratch:
             # Reading sets hint bits, which writes WAL and unshares the blocks of a reflink copy. That WAL is discarded.
-            server = Server(scratch, watched=True, archive_command="true", autovacuum="off")
+            locks = lock_settings(COPY, output_of(run([program("pg_controldata"), COPY])))
+            server = Server(scratch, watched=True, archive_command="true", autovacuum="off", **locks)
             try:
                 if not server.opens():
                     sys.exit(1)

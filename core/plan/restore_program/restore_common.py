@@ -8,6 +8,8 @@ import sys
 import time
 from typing import Any, Dict, List, Optional
 
+from restore_settings import major_version, session_options
+
 ORDER: Dict[str, Any] = json.loads(sys.argv[1])
 COPY: str = ORDER["copy"]
 TIME = r"(\d{4}-\d\d-\d\d \d\d:\d\d:\d\d)(?:\.(\d+))?"
@@ -66,17 +68,26 @@ def pgbackrest(*words: str) -> List[str]:
 def program(name: str) -> str:
     if ORDER["bin"] and os.access(ORDER["bin"] + "/" + name, os.X_OK):
         return "%s/%s" % (ORDER["bin"], name)
-    with open(COPY + "/PG_VERSION") as file:
-        version = file.read().strip()
-    folders = ["/usr/lib/postgresql/%s/bin" % version, "/usr/pgsql-%s/bin" % version]
+    version = major_version(COPY)
+    folders = ["/usr/lib/postgresql/%d/bin" % version, "/usr/pgsql-%d/bin" % version]
     return next((folder + "/" + name for folder in folders if os.access(folder + "/" + name, os.X_OK)), name)
 
 
+def session(socket: str, **settings: str) -> Dict[str, str]:
+    """The environment of a maintenance session on the server with this socket directory."""
+    try:
+        with open("%s/.s.PGSQL.%d.lock" % (socket, ORDER["port"]), "rb") as lock:
+            version = major_version(os.fsdecode(lock.read().split(b"\n")[1]))
+    except (OSError, IndexError):
+        version = 0  # the connection will fail, and say why
+    return dict(PGHOST=socket, PGPORT=str(ORDER["port"]), PGUSER="postgres", PGOPTIONS=session_options(version, **settings))
+
+
 def psql(socket: str, statements: str, database: str = "postgres") -> "subprocess.CompletedProcess[str]":
-    options = "-c search_path=pg_catalog -c default_transaction_read_only=off -c statement_timeout=0 -c log_statement=none " \
-              "-c log_min_messages=panic -c log_min_error_statement=panic -c pg_stat_statements.track_utility=off"
-    return run([program("psql"), "-XAtqw0z", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse", "-h", socket, "-p", str(ORDER["port"])], statements,
-               PGDATABASE=database, PGUSER="postgres", PGCLIENTENCODING="SQL_ASCII", PGOPTIONS=options, PGCONNECT_TIMEOUT="60")
+    """The statements can contain passwords, and are not logged."""
+    unlogged = {"log_statement": "none", "log_min_messages": "panic", "log_min_error_statement": "panic", "pg_stat_statements.track_utility": "off"}
+    return run([program("psql"), "-XAtqw0z", "-v", "ON_ERROR_STOP=1", "-v", "VERBOSITY=terse"], statements, PGDATABASE=database,
+               PGCLIENTENCODING="SQL_ASCII", PGCONNECT_TIMEOUT="60", **session(socket, search_path="pg_catalog", **unlogged))
 
 
 def values_of(text: str) -> List[str]:

@@ -12,7 +12,7 @@ from typing import Any, Dict, List
 from restore_common import Backup, COPY, Damaged, ORDER, Stop, output_of, pgbackrest, program, run, write_synced
 from restore_layout import LIVE, SUFFIX, clear_directory, create_copy_directory, has_live_data, link_part, manifest_links, prepare_parts, refuse_shared_parts
 from restore_seed import seed_copy
-from restore_server import ISOLATION
+from restore_settings import ISOLATION
 from restore_space import SpaceWatch
 
 DAMAGE_CODES = (26, 29, 55, 95)  # pgBackRest: checksum, format, missing file, decryption
@@ -92,7 +92,7 @@ def restore_files(backup: Backup, target: List[str]) -> bytes:
     # A copy that is started by hand must not archive into the cluster's repository.
     with open(COPY + "/postgresql.auto.conf", "rb") as file:
         auto_conf = file.read()
-    settings = dict(ISOLATION, unix_socket_directories=COPY, hba_file=COPY + "/pg_hba.conf", archive_mode="off")
+    settings = dict(ISOLATION, unix_socket_directories=COPY, hba_file=COPY + "/pg_hba.conf", ident_file=COPY + "/pg_ident.conf", archive_mode="off")
     lines = "".join("%s = '%s'\n" % (name, value.replace("'", "''")) for name, value in settings.items())
     write_synced(COPY + "/postgresql.auto.conf", auto_conf + lines.encode())
     return auto_conf

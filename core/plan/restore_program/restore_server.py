@@ -13,12 +13,9 @@ from typing import Any, Dict, List, Optional
 from restore_common import COPY, ORDER, output_of, program, psql, run, values_of, write_synced
 from restore_layout import LIVE, SUFFIX, copy_directories, patroni_settings, refuse_shared_parts, remove_unlinked_parts
 from restore_redirect import Redirects
+from restore_settings import major_version, private_server_settings
 from restore_space import SpaceWatch
 
-# Keeps the copy away from the server that runs on the same host: no port, little memory, no jobs, no subscriptions.
-ISOLATION = dict(listen_addresses="", ssl="off", hot_standby="off", huge_pages="off", shared_buffers="128MB", max_worker_processes="0",
-                 max_logical_replication_workers="0", synchronous_standby_names="", logging_collector="off", log_destination="stderr",
-                 log_timezone="UTC", timezone="UTC", lc_messages="C", ident_file=COPY + "/pg_ident.conf")
 SAVED_STATE = LIVE + ".saved-state"
 
 
@@ -31,9 +28,7 @@ class Server:
     def __init__(self, scratch: str, *options: str, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
-        write_synced(scratch + "/hba", b"local all postgres trust\n")
-        settings = dict(ISOLATION, data_directory=COPY, unix_socket_directories=scratch, hba_file=scratch + "/hba", log_min_messages="warning",
-                        archive_mode="on", **settings)
+        settings = dict(private_server_settings(scratch, major_version(COPY)), data_directory=COPY, log_min_messages="warning", archive_mode="on", **settings)
         self.argv = [program("postgres"), "-D", COPY, "-p", str(ORDER["port"]), *options] + ["--%s=%s" % pair for pair in settings.items()]
         if SUFFIX:
             refuse_shared_parts()

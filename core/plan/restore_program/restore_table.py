@@ -4,9 +4,11 @@ import contextlib
 import itertools
 from typing import Any, Dict, List, Set, Tuple
 
-from restore_common import ORDER, Stop
+from restore_common import ORDER, Stop, psql
+from restore_dependents import missing_dependents
 from restore_transfer import Connection, require_load_space, sql_name, sql_string, transfer
 
+LOADING_ROLE = "howdah_recovery"
 NAMES_IN_USE = "SELECT nspname, name FROM pg_namespace n JOIN (SELECT relnamespace, relname FROM pg_class UNION ALL SELECT typnamespace, typname " \
                "FROM pg_type UNION ALL SELECT stxnamespace, stxname FROM pg_statistic_ext) used(namespace, name) ON namespace = n.oid"
 
@@ -24,6 +26,18 @@ def unused_name(schema: str, wanted: str, used: Set[Tuple[str, str]]) -> str:
     return name
 
 
+def refuse_published(database: Connection, schemas: List[str]) -> None:
+    """A subscriber stops at the rows of a table that it does not have, and would get those of one that it has twice."""
+    condition = "puballtables"
+    if database.column("SELECT to_regclass('pg_publication_namespace') IS NOT NULL")[0]:
+        condition += " OR oid IN (SELECT pnpubid FROM pg_publication_namespace JOIN pg_namespace n ON n.oid = pnnspid WHERE nspname IN (%s))" \
+                     % ", ".join(map(sql_string, schemas))
+    names = database.column("SELECT quote_ident(pubname) FROM pg_publication WHERE pubinsert AND (%s) "
+                            "AND EXISTS (SELECT FROM pg_replication_slots WHERE database = current_database()) ORDER BY 1" % condition)
+    if names:
+        raise Stop("extract-published", ", ".join(names))
+
+
 def check_table_destination(live: Connection) -> None:
     if not live.has_database(ORDER["database"]):
         raise Stop("extract-no-destination", "DATABASE " + sql_name(ORDER["database"]))
@@ -32,6 +46,7 @@ def check_table_destination(live: Connection) -> None:
         raise Stop("extract-no-destination", "SCHEMA " + sql_name(ORDER["new_schema"]))
     if (ORDER["new_schema"], ORDER["new_name"]) in names_in_use(database):
         raise Stop("extract-exists", sql_name(ORDER["new_schema"], ORDER["new_name"]))
+    refuse_published(database, [ORDER["new_schema"]])
 
 
 class RecoveredTable:
@@ -139,16 +154,40 @@ class RecoveredTable:
                     self.report.setdefault("pending", []).append({"statement": by_hand, "error": stop.args[1]})
                     break
 
+    def add_statistics_objects(self, target: Connection) -> None:
+        """pg_dump --table leaves them out."""
+        for each in self.source.rows(
+                "SELECT 'statistics object ' || identity AS object, concat(pg_get_statisticsobjdef(oid), "
+                "format('; ALTER STATISTICS %s OWNER TO %s; ALTER STATISTICS %1$s SET STATISTICS %3$s; COMMENT ON STATISTICS %1$s IS %4$L;', identity, "
+                "stxowner::regrole, coalesce(stxstattarget, -1), obj_description(oid, 'pg_statistic_ext'))) AS statement "
+                "FROM pg_statistic_ext, pg_identify_object(tableoid, oid, 0) WHERE stxrelid " + self.family):
+            try:
+                target.execute("BEGIN; %s COMMIT" % each["statement"].replace("CREATE STATISTICS", "CREATE STATISTICS IF NOT EXISTS", 1))
+            except Stop:
+                self.report["missing"].append(each)
+
+    def transfer_as_new_role(self, target: Connection) -> None:
+        """A table gets the default privileges of the role that creates it, in addition to those in the dump. A new role has none."""
+        discard = "DROP ROLE IF EXISTS " + LOADING_ROLE
+        target.execute("%s; CREATE ROLE %s SUPERUSER NOLOGIN" % (discard, LOADING_ROLE))  # a power failure can leave one
+        try:
+            transfer(self.source, self.selection(), target, ["--single-transaction", "--role=" + LOADING_ROLE])
+        finally:
+            psql(target.socket, "REASSIGN OWNED BY %s TO postgres; %s" % (LOADING_ROLE, discard), target.database)
+
     def load(self, live: Connection) -> None:
         target = Connection(live.socket, ORDER["database"])
         require_load_space(live, self.source.sizes(self.family))
+        self.report["missing"] = missing_dependents(self.source, self.family, target)
         self.detach()
         self.rename(names_in_use(target))
+        refuse_published(target, [each["nspname"] for each in self.named_objects() if each["kind"] == "TABLE"])
         keys = self.remove_foreign_keys()
         if self.new != self.old:
             self.remove_triggers()
             self.report["omitted"] += [key["name"] for key in keys]
-        transfer(self.source, self.selection(), target, ["--single-transaction"])
+        self.transfer_as_new_role(target)
+        self.add_statistics_objects(target)
         if self.new == self.old:
             self.add_foreign_keys(target, keys)
         with contextlib.suppress(Stop):  # the table is complete without statistics

@@ -10,7 +10,7 @@ import subprocess
 from typing import Dict, Iterator, List
 
 from restore_archive import Archive, fetch_command
-from restore_common import Backup, COPY, Damaged, ORDER, TIME, output_of, parse_lsn, parse_time, pgbackrest, program, psql, run
+from restore_common import Backup, COPY, Damaged, ORDER, TIME, output_of, parse_lsn, parse_time, pgbackrest, program, psql, run, session
 from restore_files import restore_files
 from restore_layout import LIVE, links_of
 from restore_sandbox import as_root
@@ -118,7 +118,7 @@ def check(name: str, argv: List[str], result: Run, **variables: str) -> None:
     phase(name)
     start = ""
     with subprocess.Popen(argv, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace",
-                          env=dict(os.environ, LC_ALL="C", **variables)) as process:
+                          env=dict(os.environ, LC_ALL="C", PGCLIENTENCODING="UTF8", **variables)) as process:
         for line in process.stdout or []:
             if len(start) < 20000:
                 print(line.encode("ascii", "backslashreplace").decode(), end="")
@@ -132,15 +132,14 @@ def check_databases(socket: str, result: Run) -> None:
     for name, error in sorted(unusable_databases(socket).items()):
         if name not in unusable_databases(ORDER["live_socket"]):
             raise TestFailure("database", "%s: %s" % (json.dumps(name), error))
-    server = dict(PGHOST=socket, PGPORT=str(ORDER["port"]), PGUSER="postgres", PGCLIENTENCODING="UTF8")
-    options = "-c statement_timeout=0 -c default_transaction_read_only=off"
     # pg_amcheck exists since PostgreSQL 14, and its extension is part of contrib.
     if shutil.which(program("pg_amcheck")) and psql(socket, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'").stdout:
-        check("amcheck", [program("pg_amcheck"), "--all", "--install-missing", "--no-password"], result,
-              PGOPTIONS=options + " -c session_replication_role=replica", **server)  # no event trigger runs for CREATE EXTENSION
+        # With this replication role, no event trigger runs for CREATE EXTENSION.
+        check("amcheck", [program("pg_amcheck"), "--all", "--install-missing", "--heapallindexed", "--no-password"], result,
+              **session(socket, session_replication_role="replica"))
     if TEST["sql"].strip():
         # With the leading comment, psql sends the text to the server even if it starts with a backslash.
-        check("sql", [program("psql"), "-Xqw", "-o", "/dev/null", "-c", "/**/" + TEST["sql"]], result, PGDATABASE=TEST["database"], PGOPTIONS=options, **server)
+        check("sql", [program("psql"), "-Xqw", "-o", "/dev/null", "-c", "/**/" + TEST["sql"]], result, PGDATABASE=TEST["database"], **session(socket))
 
 
 def restore_and_check(scratch: str, result: Run) -> None:

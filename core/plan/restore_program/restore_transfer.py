@@ -7,7 +7,7 @@ import subprocess
 import tempfile
 from typing import Any, Dict, List, Optional
 
-from restore_common import ORDER, Stop, program, psql
+from restore_common import ORDER, Stop, program, psql, session
 from restore_space import reserve_of
 
 MIB = 1 << 20
@@ -65,11 +65,11 @@ class Connection:
     def start(self, tool: str, options: List[str], **streams: Any) -> "subprocess.Popen[bytes]":
         # A bare name that contains "=" would be read as a connection string.
         database = "dbname='%s'" % self.database.replace("\\", "\\\\").replace("'", "\\'")
-        argv = [program(tool), "-w", "-h", self.socket, "-p", str(ORDER["port"]), "-U", "postgres", "-d", database, *options]
+        argv = [program(tool), "-w", "-d", database, *options]
         # The names are in UTF-8. Otherwise the data keeps its encoding, because a database in SQL_ASCII can hold any bytes.
         encoding = {"PGCLIENTENCODING": "UTF8"} if re.search("[^ -~]", "".join(options)) else {}
         return subprocess.Popen([word.encode("utf-8", "surrogateescape") for word in argv], **streams,
-                                env=dict(os.environ, LC_ALL="C", PGOPTIONS="-c default_transaction_read_only=off", **encoding))
+                                env=dict(os.environ, LC_ALL="C", **session(self.socket), **encoding))
 
 
 def spare_bytes(folder: str) -> int:
@@ -137,4 +137,8 @@ def transfer(source: Connection, selection: List[str], target: Optional[Connecti
             errors.seek(0)
             text = errors.read().decode("utf-8", "replace")
             print(text, end="")
+            # pg_restore runs with an empty search path, in which a function does not find what it names without a schema.
+            caller = re.search(r'(?s)does not exist.*?CONTEXT: +(?:PL/pgSQL function ([^\n]*?) line|SQL function "([^\n]*?)")', text)
+            if caller:
+                raise Stop("extract-search-path", "%s: %s" % (caller.group(1) or caller.group(2), tool_error(text)))
             raise Stop("extract-failed", tool_error(text) or "exit code %d" % processes[-1].returncode)

@@ -34,6 +34,18 @@ constexpr FailurePattern ofExtract[] = {
     {"disk-space", u"^howdah-error extract-full (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the transfer was stopped, because the disk of %1 is almost full"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free disk space there, then try again.")},
+    {"extract-published", u"^howdah-error extract-published (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the table was not loaded, because these publications would send its rows "
+                                            "to their subscribers: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "A subscriber stops at a table that it lacks, and would get the rows of "
+                                            "one that it has twice. Recover the whole database under a new name, or "
+                                            "recover to a dump file.")},
+    {"extract-search-path", u"^howdah-error extract-search-path (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "nothing was loaded, because a function failed with an empty search path: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "For a table, run ALTER FUNCTION … SET search_path in the running cluster, and try again. For a "
+                       "database, restore with --only-copy, and read the copy with howdahctl copies --open.")},
     {"extract-failed", u"^howdah-error extract-failed (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data could not be transferred, and nothing was added to the cluster: %1"),

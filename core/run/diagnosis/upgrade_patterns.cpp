@@ -24,6 +24,11 @@ constexpr FailurePattern ofUpgrade[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the replica has stopped at checkpoint %1, but the leader at %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Wait until the replica streams without lag, and start the upgrade again.")},
+    {"upgrade-statistics", u"^howdah-error upgrade-statistics (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not analyze these tables: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Remove the cause, then run ANALYZE on them. If an index calls a function that does not find an "
+                       "object, run ALTER FUNCTION … SET search_path.")},
     {"upgrade-outdated", u"^howdah-error upgrade-outdated (.*)",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",

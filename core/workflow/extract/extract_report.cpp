@@ -30,7 +30,17 @@ QStringList extractNotes(const QJsonObject &json)
         notes << WorkflowText::tr("A foreign key is incomplete (%1). To complete it, run: %2")
                      .arg(key[QLatin1String("error")].toString(), key[QLatin1String("statement")].toString());
     }
-    return notes;
+    QStringList missing;
+    QStringList statements;
+    for (const QJsonValue entry : json[QLatin1String("missing")].toArray()) {
+        missing << entry[u"object"].toString();
+        if (const QString statement = entry[u"statement"].toString(); !statement.isEmpty())
+            statements << WorkflowText::tr("To create %1 again, run: %2").arg(missing.last(), statement);
+    }
+    if (!missing.isEmpty())
+        notes << WorkflowText::tr("These objects depended on the table, and were not recovered: %1.")
+                     .arg(missing.join(QStringLiteral(", ")));
+    return notes + statements;
 }
 
 } // namespace

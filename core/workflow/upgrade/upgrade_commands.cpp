@@ -33,13 +33,6 @@ int UpgradeCommands::jobs(const QString &member) const
     return std::clamp(snapshot_.facts.value(member).cores, 1, 8);
 }
 
-/// From version 18 on, pg_upgrade keeps most statistics, and the first stages would replace them with coarser ones.
-QStringList UpgradeCommands::analyzeOptions(const QString &member) const
-{
-    return {QStringLiteral("--all"), QStringLiteral("--jobs=%1").arg(jobs(member)),
-            state_.to >= 18 ? QStringLiteral("--analyze-only") : QStringLiteral("--analyze-in-stages")};
-}
-
 QString UpgradeCommands::stoppedFile() const
 {
     return QStringLiteral("/run/postgresql/howdah-upgrade-%1.stopped").arg(snapshot_.project.cluster);
@@ -94,7 +87,6 @@ Command UpgradeCommands::rehearse(const QString &member, const QString &source) 
     return program("upgrade_rehearsal.py", "rehearse", member,
                    {{QStringLiteral("source"), source},
                     {QStringLiteral("hard_links"), !leaderCopiesAll && !hasReflinksOn(snapshot_, member)},
-                    {QStringLiteral("analyze"), QJsonArray::fromStringList(analyzeOptions(member))},
                     {QStringLiteral("extensions_script"), hostScript("update_extensions.sh")},
                     {QStringLiteral("rehearsal_file"), rehearsalFile(snapshot_.project.cluster)}})
         .shownAs(WorkflowText::tr("pg_upgrade --link on a copy of %1, then vacuumdb and ALTER EXTENSION … UPDATE on a "
@@ -292,16 +284,9 @@ Command UpgradeCommands::upgradeStanza() const
 
 Command UpgradeCommands::analyze(const QString &member) const
 {
-    const QStringList connection{
-        QStringLiteral("env"),
-        QStringLiteral("PGOPTIONS=-c statement_timeout=0 -c lock_timeout=0 -c default_transaction_read_only=off"),
-        bin(member, state_.to) + QStringLiteral("/vacuumdb"), QStringLiteral("--host=/var/run/postgresql"),
-        QStringLiteral("--port=%1").arg(snapshot_.project.postgres.port)};
-    return Command::program(connection + analyzeOptions(member))
-        .as(QStringLiteral("postgres"))
+    return program("upgrade_member.py", "analyze", member)
         .detached(QStringLiteral("upgrade-statistics"))
-        .within(48h)
-        .shownAs(QStringLiteral("vacuumdb ") + analyzeOptions(member).join(QLatin1Char(' ')));
+        .shownAs(WorkflowText::tr("vacuumdb --all to analyze every table, then ANALYZE for each partitioned table"));
 }
 
 } // namespace howdah

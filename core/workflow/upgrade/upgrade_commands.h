@@ -51,7 +51,6 @@ private:
     [[nodiscard]] QString bin(const QString &member, int version) const;
     [[nodiscard]] QString data(const QString &member) const;
     [[nodiscard]] int jobs(const QString &member) const;
-    [[nodiscard]] QStringList analyzeOptions(const QString &member) const;
     [[nodiscard]] QString stoppedFile() const;
 
     const Snapshot &snapshot_;

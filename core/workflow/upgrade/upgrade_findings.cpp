@@ -91,7 +91,9 @@ constexpr FindingWords findingWords[] = {
     {"subscription", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "subscription {object} of database {database} will be disabled, and loses "
                                            "its position and its list of tables"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, drop it and create it again.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "After the upgrade, drop it, truncate its tables, and create it again. Without the truncation, "
+                       "the new subscription duplicates rows or stops.")},
     {"pgbackrest", true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} does not support PostgreSQL {to}: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "Update pgBackRest first (howdahctl update). If the distribution has no "
@@ -133,6 +135,10 @@ constexpr FindingWords findingWords[] = {
     {"dump", true, QT_TRANSLATE_NOOP("howdah::Workflow", "could not dump the schema of database {database}: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "If a long transaction locks a table, wait for it to finish. Then check again.")},
+    {"many-tables", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "the schema of database {database} was not checked, because a dump of its "
+                                           "{object} tables would take too many of the leader's locks"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Rehearse the upgrade, which runs on a copy.")},
     {"server", true,
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "PostgreSQL {to} does not start with the configuration of {hosts}: {detail}"),
@@ -145,7 +151,8 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP("howdah::Workflow", "updating the extensions failed in the rehearsal: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "Remove the cause. If that is possible only after the upgrade, run howdahctl update then.")},
-    {"statistics", false, QT_TRANSLATE_NOOP("howdah::Workflow", "vacuumdb failed in the rehearsal: {detail}"),
+    {"statistics", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "could not analyze these tables in the rehearsal: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "Remove the cause before the upgrade; otherwise some tables will have no statistics.")},
     {"incomplete", false,

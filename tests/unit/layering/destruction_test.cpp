@@ -174,7 +174,7 @@ TEST(Destruction, AListOfWordsIsNoHidingPlace)
                     .contains(QStringLiteral("core/plan/recipes/unread_settings.cpp")));
 }
 
-// Except the objects that the service check and a drill create for themselves, the pooler's own role and schema, and the interim database of a recovery that failed.
+// Except the objects that the service check and a drill create for themselves, the pooler's own role and schema, and the interim database and role of a recovery.
 TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
 {
     expectOnlyIn(
@@ -184,6 +184,7 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
                QStringLiteral(R"(etcdctl del)"), QStringLiteral(R"(force-new-cluster)"),
                QStringLiteral(R"(apt-get (purge|remove|autoremove))"), QStringLiteral(R"(\buserdel\b)")}),
         {QStringLiteral("core/plan/restore_program/restore_database.py"),
+         QStringLiteral("core/plan/restore_program/restore_table.py"),
          QStringLiteral("core/plan/recipes/pooler/pooler_role.cpp")});
 }
 

@@ -130,9 +130,10 @@ TEST(HostScripts, python_is_ascii)
 // hostScript() joins the modules, so a second definition would replace the first.
 TEST(HostScripts, restore_modules_define_each_name_once)
 {
-    static const QRegularExpression definition(R"((?m)^(?:def |class )?(?!main\b)(\w+)(?:\(|:| =))");
+    static const QRegularExpression definition(
+        R"((?m)^(?:def |class )?(?!main\b|Modes:|run_upgrade_program)(\w+)(?:\(|:| =))");
     QStringList names;
-    for (const QString &text : filesIn({"core"}, {"restore_*.py"})) {
+    for (const QString &text : filesIn({"core"}, {"restore_*.py", "upgrade_*.py"})) {
         for (const QRegularExpressionMatch &match : definition.globalMatch(text)) {
             EXPECT_FALSE(names.contains(match.captured(1))) << match.captured(1).toStdString();
             names << match.captured(1);

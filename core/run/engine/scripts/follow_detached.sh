@@ -19,12 +19,13 @@ start() {
     : >"$log"
     offset=0
     # stdin is the command: root's file, which systemd opens before it becomes the other account.
+    # Through env, SELinux runs it unconfined. From a shell that systemd has started, rsync would enter a domain without access to the data.
     # RemainAfterExit keeps the exit status until it was read, however long nobody can ask.
     if ! said=$(systemd-run --quiet --unit="$service" --description="Howdah: $name [$hash $nonce]" --service-type=exec \
         --property=RemainAfterExit=yes --property=RuntimeMaxSec="$limit" --property=TimeoutStopSec=10 \
         --property=IgnoreSIGPIPE=no --property=User="$user" --setenv=LC_ALL=C.UTF-8 \
         --property=StandardInput=file:"$script" --property=StandardOutput=append:"$log" \
-        --property=StandardError=inherit -- /bin/sh 2>&1 </dev/null 9>&-); then
+        --property=StandardError=inherit -- /usr/bin/env /bin/sh 2>&1 </dev/null 9>&-); then
         look
         if [ "$state" != ended ]; then
             printf 'howdah refused - %s\n' "$(printf %s "$said" | tr '\n' ' ')"

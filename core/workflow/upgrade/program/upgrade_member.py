@@ -1,8 +1,9 @@
-"""Builds a member's new data directory next to its own.
+"""Builds a member's new data directory next to its own, and refreshes the statistics afterwards.
 
 Modes:  prepare  on the running leader: initdb, and everything else that needs no downtime
         upgrade  on the stopped leader: pg_upgrade
         copy     on a stopped replica: the files that rsync links the new version's to
+        analyze  on the upgraded leader
 """
 
 import json
@@ -10,9 +11,10 @@ import os
 
 from restore_common import COPY, ORDER, Stop, write_synced
 from restore_layout import LIVE, links_of, point_link
-from upgrade_common import FINDINGS, OLD_VERSION, query_values, run_upgrade_program
+from upgrade_common import FINDINGS, LIVE_SOCKET, OLD_VERSION, query_values, run_upgrade_program
 from upgrade_copy import OLD_COPY, copy_old_data, create_new_directories, sync_copy, user_relation_files
 from upgrade_run import check_with_pg_upgrade, create_new_cluster, upgrade_copy_of
+from upgrade_statistics import refresh_statistics
 
 PREPARED = COPY + "/.prepared"  # what only the running server knows
 
@@ -46,4 +48,10 @@ def copy_replica(_: str) -> None:
         point_link(link, part)
 
 
-run_upgrade_program({"prepare": prepare_leader, "upgrade": upgrade_leader, "copy": copy_replica}[ORDER["mode"]])
+def analyze_leader(_: str) -> None:
+    failures = refresh_statistics(LIVE_SOCKET)
+    if failures:
+        raise Stop("upgrade-statistics", failures)
+
+
+run_upgrade_program({"prepare": prepare_leader, "upgrade": upgrade_leader, "copy": copy_replica, "analyze": analyze_leader}[ORDER["mode"]])

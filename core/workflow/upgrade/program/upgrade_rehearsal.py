@@ -12,6 +12,7 @@ from restore_server import Server
 from upgrade_common import add_finding, print_report, run_upgrade_program
 from upgrade_copy import copy_configuration, remove_copy, user_relation_files
 from upgrade_run import create_new_cluster, isolated_settings, upgrade_copy_of
+from upgrade_statistics import refresh_statistics
 
 
 def bytes_for_replicas() -> int:
@@ -35,10 +36,10 @@ def measure_statistics(scratch: str) -> float:
             add_finding("server", "", "".join(line for line in server.lines if "FATAL" in line))
             return 0
         began = time.monotonic()
-        result = run([program("vacuumdb"), "-h", scratch, "-p", str(ORDER["port"]), "-U", "postgres", *ORDER["analyze"]])
+        failures = refresh_statistics(scratch)
         seconds = time.monotonic() - began
-        if result.returncode != 0:
-            add_finding("statistics", "", result.stderr)
+        if failures:
+            add_finding("statistics", "", failures)
         update_extensions(scratch)
         return seconds
     finally:

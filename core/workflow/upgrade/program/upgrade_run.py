@@ -6,23 +6,19 @@ import re
 import subprocess
 from typing import Dict, List
 
-from restore_common import COPY, ORDER, Stop, output_of, program, run, write_synced
+from restore_common import COPY, ORDER, Stop, output_of, program, run
 from restore_layout import LIVE, refuse_shared_parts
-from upgrade_common import NEW_VERSION, OLD_VERSION, add_finding, has_finding, old_control_data, query_rows
+from restore_settings import lock_settings, private_server_settings, session_options
+from upgrade_common import NEW_VERSION, OLD_VERSION, add_finding, has_finding, old_control_data, old_program, query_rows
 from upgrade_copy import OLD_COPY, copy_configuration, copy_last_wal, copy_old_data, create_new_directories, sync_copy, unshare_files
 
 
 def isolated_settings(scratch: str) -> Dict[str, str]:
     """The servers that pg_upgrade starts have the member's configuration, except for these settings."""
-    write_synced(scratch + "/hba", b"local all postgres trust\n")
-    settings = dict(hba_file=scratch + "/hba", ident_file="/dev/null", external_pid_file=scratch + "/pid", ssl="off", archive_mode="off",
-                    synchronous_standby_names="", huge_pages="off", shared_buffers="128MB", logging_collector="off", log_destination="stderr",
-                    log_statement="none", log_min_duration_statement="-1", log_min_error_statement="panic", lc_messages="C",
-                    default_transaction_read_only="off", statement_timeout="0", temp_tablespaces="", default_tablespace="")
-    settings["timescaledb.restoring"] = "on"
-    if OLD_VERSION >= 17:  # a login trigger could write to a table whose file the original shares
-        settings["event_triggers"] = "off"
-    return settings
+    # Early releases of PostgreSQL 17 reject a limit for slots in binary upgrade mode.
+    return dict(private_server_settings(scratch, OLD_VERSION), archive_mode="off", max_slot_wal_keep_size="-1", log_statement="none",
+                log_min_duration_statement="-1", log_min_error_statement="panic", temp_tablespaces="", default_tablespace="",
+                **{"timescaledb.restoring": "on"})
 
 
 def create_new_cluster(scratch: str) -> None:
@@ -47,7 +43,7 @@ def call_pg_upgrade(scratch: str, old: str, *options: str) -> "subprocess.Comple
     os.chdir(scratch)  # it writes scripts into the current directory
     try:
         return run([program("pg_upgrade"), "-b", ORDER["old_bin"], "-B", ORDER["bin"], "-d", old, "-D", COPY, "-U", "postgres", "-s", scratch,
-                    "-p", str(ORDER["port"]), "-P", str(ORDER["port"] ^ 1), *options], PGCTLTIMEOUT="3600")
+                    "-p", str(ORDER["port"]), "-P", str(ORDER["port"] ^ 1), *options], PGCTLTIMEOUT="3600", PGOPTIONS=session_options(OLD_VERSION))
     finally:
         os.chdir("/")
 
@@ -93,8 +89,9 @@ def upgrade_copy_of(source: str, scratch: str, user_files: List[str], first_wal:
     if ORDER["hard_links"]:
         unshare_files(source, set(user_files))
     copy_last_wal(source, first_wal)
-    for directory in (OLD_COPY, COPY):
-        copy_configuration(directory, isolated_settings(scratch))
+    locks = lock_settings(OLD_COPY, output_of(run([old_program("pg_controldata"), OLD_COPY])))
+    copy_configuration(OLD_COPY, dict(isolated_settings(scratch), **locks))
+    copy_configuration(COPY, isolated_settings(scratch))
     print("running pg_upgrade --link")
     result = call_pg_upgrade(scratch, OLD_COPY, "--link", "--no-sync", "--jobs=%d" % ORDER["jobs"])
     if result.returncode != 0:

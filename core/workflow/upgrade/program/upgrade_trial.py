@@ -6,7 +6,7 @@ import subprocess
 import time
 from typing import Dict, List
 
-from restore_common import ORDER, program
+from restore_common import program, session
 from restore_server import Server
 from upgrade_common import LIVE_SOCKET, add_finding, database_names, has_finding, query_rows
 
@@ -14,7 +14,7 @@ from upgrade_common import LIVE_SOCKET, add_finding, database_names, has_finding
 def pipe_into_trial(dump: List[str], restore: List[str], socket: str, database: str) -> str:
     """Returns the messages of the restore. The dump can contain passwords, so it is never stored."""
     def environment(host: str) -> Dict[str, str]:
-        return dict(os.environ, LC_ALL="C", PGHOST=host, PGPORT=str(ORDER["port"]), PGUSER="postgres", PGDATABASE=database)
+        return dict(os.environ, LC_ALL="C", PGDATABASE=database, **session(host))
 
     source = subprocess.Popen([*dump, "--binary-upgrade", "--quote-all-identifiers", "--lock-wait-timeout=60s", "-w"], stdout=subprocess.PIPE,
                               stderr=subprocess.PIPE, env=environment(LIVE_SOCKET))
@@ -31,6 +31,12 @@ def pipe_into_trial(dump: List[str], restore: List[str], socket: str, database: 
 
 
 def restore_database_schema(socket: str, database: str) -> None:
+    """pg_dump locks every table, and must leave half of the leader's lock table to the applications."""
+    tables, locks = map(int, query_rows(2, """SELECT count(*), current_setting('max_locks_per_transaction')::int8 * current_setting('max_connections')::int8
+                                              FROM pg_class WHERE relkind IN ('r', 'p') AND oid >= 16384""", database)[0])
+    if tables > locks // 2:
+        add_finding("many-tables", str(tables), "", database)
+        return
     replaces = ["--clean"] if database in ("template1", "postgres") else []
     restore = [program("pg_restore"), "--verbose", "--create", *replaces, "--no-tablespaces", "-d", "postgres" if database == "template1" else "template1"]
     messages = pipe_into_trial([program("pg_dump"), "--schema-only", "--format=custom"], restore, socket, database)

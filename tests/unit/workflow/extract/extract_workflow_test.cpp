@@ -51,6 +51,10 @@ TEST(ExtractReports, NameWhatDiffersFromTheOriginal)
     expectPromised("extracted.txt",
                    {toJson(ExtractOrder{.newName = "b"}, report), toJson(ExtractOrder{.file = "/f"}, report)});
     EXPECT_FALSE(parseExtractReport("howdah-extracted {\n"));
+    const QByteArray missing = R"(howdah-extracted {"missing": [{"object": "view v", "statement": "CREATE VIEW v"}, )"
+                               R"({"object": "policy p", "statement": ""}]})";
+    EXPECT_THAT(parseExtractReport(missing).value().notes.join('|').toStdString(),
+                testing::MatchesRegex("[^|]*view v, policy p[^|]*[|][^|]*CREATE VIEW v"));
 }
 
 /// Every command succeeds, unless answers() says otherwise.

@@ -1,0 +1,33 @@
+"""Refreshes the planner statistics, which pg_upgrade keeps only in part, and only from version 18 on."""
+
+from typing import List
+
+from restore_common import ORDER, program, psql, run, session
+from restore_transfer import tool_error
+from upgrade_common import NEW_VERSION, database_names, query_values
+
+TABLES_SQL = "SELECT oid::regclass FROM pg_class WHERE relpersistence <> 't' AND %s ORDER BY relpages"
+
+
+def analyze_each(socket: str, database: str, condition: str, only: str = "") -> List[str]:
+    failures = []
+    for table in query_values(TABLES_SQL % condition, database, socket):
+        result = psql(socket, "ANALYZE %s%s" % (only, table), database)
+        if result.returncode != 0:
+            failures.append("%s of database %s: %s" % (table, database, tool_error(result.stderr)))
+    return failures
+
+
+def refresh_statistics(socket: str) -> str:
+    """Returns what failed. vacuumdb stops at its first error, and neither it nor autovacuum analyzes a partitioned table."""
+    # The first stages would replace the statistics that pg_upgrade has kept with coarser ones.
+    mode = "--analyze-only" if NEW_VERSION >= 18 else "--analyze-in-stages"
+    is_complete = run([program("vacuumdb"), "--all", "--jobs=%d" % ORDER["jobs"], mode], **session(socket)).returncode == 0
+    failures = []
+    for database in database_names(socket):
+        if not is_complete and psql(socket, "ANALYZE", database).returncode != 0:
+            failures += analyze_each(socket, database, "relkind IN ('r', 'm')")
+        # Without ONLY, ANALYZE includes the partitioned tables below this one.
+        roots = "" if NEW_VERSION >= 18 else " AND NOT relispartition"
+        failures += analyze_each(socket, database, "relkind = 'p'" + roots, "" if roots else "ONLY ")
+    return "; ".join(failures[:10])

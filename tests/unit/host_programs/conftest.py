@@ -1,0 +1,134 @@
+"""Temporary PostgreSQL servers, on which the tests run the restore and upgrade programs as Howdah does. They listen only on Unix sockets."""
+
+import glob
+import json
+import os
+import pathlib
+import shutil
+import subprocess
+import sys
+import tempfile
+import time
+
+import pytest
+
+CORE = pathlib.Path(__file__).parents[3] / "core"
+BIN = max(glob.glob("/usr/lib/postgresql/*/bin/pg_upgrade")).rpartition("/")[0]
+VERSION = int(BIN.split("/")[-2])
+ACCOUNT = dict(user="postgres", group="postgres", extra_groups=[]) if os.getuid() == 0 else {}
+ENVIRONMENT = {"PATH": BIN + ":/usr/bin:/bin", "LC_ALL": "C.UTF-8", "PGUSER": "postgres"}
+# The tests' own sessions must work under the settings with which they disturb the programs.
+SESSION = "-c statement_timeout=0 -c default_transaction_read_only=off -c role=none -c idle_session_timeout=0"
+
+
+def call(*argv, stdin="", **variables):
+    result = subprocess.run(list(map(str, argv)), input=stdin, capture_output=True, text=True, cwd="/", timeout=240,
+                            env=dict(ENVIRONMENT, **variables), **ACCOUNT)
+    assert result.returncode == 0, result.stdout + result.stderr
+    return result.stdout
+
+
+class Result:
+    def __init__(self, process):
+        self.output = process.stdout + process.stderr
+        marked = dict(line.split(" ", 1) for line in self.output.splitlines() if line.startswith("howdah-"))
+        self.error, _, self.detail = marked.get("howdah-error", "").partition(" ")
+        self.report = json.loads(marked.get("howdah-extracted") or marked.get("howdah-upgrade") or "{}")
+        assert (process.returncode == 0) == (not self.error), self.output
+
+
+class Member:
+    def __init__(self, home, template, settings):
+        self.home, self.data = home, home / "data"
+        call("mkdir", home)
+        call("cp", "-a", template, self.data)
+        with open(self.data / "postgresql.conf", "a") as file:
+            file.write(f"listen_addresses = ''\nunix_socket_directories = '{home}'\nfsync = off\nwal_level = logical\n{settings}\n")
+        (home / "patroni.yml").write_text(json.dumps({"postgresql": {"data_dir": str(self.data)}}))
+        self.start()
+
+    def start(self):
+        call("pg_ctl", "-D", self.data, "-l", self.home / "log", "-w", "start")
+
+    def stop(self, mode="fast"):
+        call("pg_ctl", "-D", self.data, "-m", mode, "-w", "stop")
+
+    def call(self, *argv, **options):
+        return call(*argv, PGHOST=str(self.home), PGOPTIONS=SESSION, **options)
+
+    def sql(self, statements, database="postgres"):
+        return self.call("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", database, stdin=statements).strip()
+
+    def await_value(self, query, expected):
+        deadline = time.monotonic() + 60
+        while self.sql(query) != expected and time.monotonic() < deadline:
+            time.sleep(0.1)
+        assert self.sql(query) == expected
+
+    def dump(self, *options, database="postgres"):
+        return [line for line in self.call("pg_dump", *options, database).splitlines() if not line.startswith(("\\restrict", "\\unrestrict"))]
+
+    def run(self, program, suffix, **order):
+        order = dict(copy=f"{self.data}{suffix}", bin=BIN, port=5432, live_socket=str(self.home), patroni_config=f"{self.home}/patroni.yml") | order
+        return Result(subprocess.run([sys.executable, "-B", f"{self.home.parent}/programs/{program}.py", json.dumps(order)],
+                                     capture_output=True, text=True, cwd="/", timeout=240, env=ENVIRONMENT))
+
+    def back_up(self):
+        self.stop()
+        call("cp", "-a", self.data, self.home / "backup")
+        self.start()
+
+    def recover(self, table, new_name, database="postgres", mode="load"):
+        call("rm", "-rf", f"{self.data}.restored")
+        call("cp", "-a", self.home / "backup", f"{self.data}.restored")
+        return self.run("extract_from_copy", ".restored", mode=mode, database=database, schema="public", table=table, new_schema="public",
+                        new_name=new_name, replica_space={})
+
+    def upgrade(self, program, mode, **order):
+        """pg_upgrade accepts the same major version on both sides."""
+        versions = {"from": VERSION, "to": VERSION}
+        return self.run(program, ".upgrading", **dict(versions, mode=mode, old_bin=BIN, jobs=2, is_leader=True, hard_links=False) | order)
+
+
+def temporary_directory():
+    directory = tempfile.TemporaryDirectory(prefix="howdah-test.")
+    if ACCOUNT:
+        shutil.chown(directory.name, "postgres")
+    return directory
+
+
+@pytest.fixture(scope="session")
+def template():
+    with temporary_directory() as directory:
+        call("initdb", "-U", "postgres", "-A", "trust", "--no-sync", "--wal-segsize=1", directory + "/data")
+        yield directory + "/data"
+
+
+@pytest.fixture
+def start_member(template):
+    """The programs continue as postgres, which may be unable to read the checkout, so they are copied."""
+    members = []
+    with temporary_directory() as directory:
+        for folder in ("plan/restore_program", "workflow/upgrade/program"):
+            shutil.copytree(CORE / folder, directory + "/programs", dirs_exist_ok=True)
+        call("test", "-r", directory + "/programs/restore_common.py")
+
+        def start(settings=""):
+            members.append(Member(pathlib.Path(directory, str(len(members))), template, settings))
+            return members[-1]
+
+        yield start
+        for member in members:
+            if (member.data / "postmaster.pid").exists():
+                member.stop("immediate")
+
+
+@pytest.fixture
+def member(start_member):
+    return start_member()
+
+
+@pytest.fixture
+def odd_settings():
+    return "".join(f"ALTER ROLE postgres SET {setting};"
+                   for setting in ("statement_timeout = 1", "default_transaction_read_only = on", "role = pg_monitor", "temp_file_limit = 0"))

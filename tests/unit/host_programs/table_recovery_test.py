@@ -1,0 +1,101 @@
+"""extract_from_copy.py: the recovery of one table or database."""
+
+import pytest
+
+SALARIES = "CREATE TABLE salaries (id serial PRIMARY KEY, name text, amount int); INSERT INTO salaries (amount) SELECT generate_series(1, 1000);"
+
+
+def test_default_privileges_do_not_reach_the_recovered_table(member):
+    member.sql(SALARIES + """
+        CREATE ROLE app; CREATE ROLE analyst; CREATE ROLE lead; CREATE ROLE clerk;
+        CREATE STATISTICS pay ON name, amount FROM salaries; ALTER STATISTICS pay SET STATISTICS 50; COMMENT ON STATISTICS pay IS 'it''s';
+        ALTER TABLE salaries OWNER TO app;
+        GRANT SELECT (name) ON salaries TO analyst;
+        GRANT INSERT ON salaries TO lead WITH GRANT OPTION;
+        SET ROLE lead; GRANT INSERT ON salaries TO clerk; RESET ROLE;
+        ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO analyst;
+        ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT UPDATE ON SEQUENCES TO PUBLIC;
+        ALTER DEFAULT PRIVILEGES FOR ROLE app GRANT DELETE ON TABLES TO clerk""")
+    original, roles = member.dump(), member.sql("SELECT rolname FROM pg_roles ORDER BY 1")
+    member.back_up()
+    member.sql("DROP TABLE salaries")
+    assert member.recover("salaries", "salaries").report["rows"] == 1000
+    assert member.sql("SELECT has_table_privilege('analyst', 'salaries', 'SELECT')") == "f"
+    assert member.dump() == original
+    assert member.sql("SELECT rolname FROM pg_roles ORDER BY 1") == roles
+
+
+def test_a_failed_load_leaves_nothing(member):
+    member.sql(SALARIES + "CREATE ROLE analyst; GRANT SELECT ON salaries TO analyst")
+    member.back_up()
+    member.sql("DROP TABLE salaries; DROP ROLE analyst")
+    before = member.dump(), member.sql("SELECT rolname FROM pg_roles ORDER BY 1")
+    assert member.recover("salaries", "salaries").error == "extract-failed"
+    assert (member.dump(), member.sql("SELECT rolname FROM pg_roles ORDER BY 1")) == before
+
+
+@pytest.mark.parametrize("tables", ["ALL TABLES", "TABLES IN SCHEMA public"])
+def test_a_table_that_a_subscriber_would_receive_is_refused(member, tables):
+    member.sql(SALARIES + f"CREATE PUBLICATION feed FOR {tables}; SELECT pg_create_logical_replication_slot('reader', 'pgoutput')")
+    member.back_up()
+    for mode in ("check", "load"):
+        result = member.recover("salaries", "salaries_old", mode=mode)
+        assert (result.error, result.detail) == ("extract-published", "feed")
+    member.sql("SELECT pg_drop_replication_slot('reader')")
+    assert member.recover("salaries", "salaries_old").report["rows"] == 1000
+
+
+def test_a_partition_in_a_published_schema_is_refused(member):
+    member.sql("""CREATE SCHEMA shared; CREATE TABLE events (n int) PARTITION BY LIST (n); CREATE TABLE shared.one PARTITION OF events DEFAULT;
+        CREATE PUBLICATION feed FOR TABLES IN SCHEMA shared; SELECT pg_create_logical_replication_slot('reader', 'pgoutput')""")
+    member.back_up()
+    assert member.recover("events", "events_old").error == "extract-published"
+
+
+def test_the_result_lists_what_was_dropped_with_the_table(member):
+    member.sql(SALARIES + """
+        CREATE ROLE app; GRANT SELECT ON salaries TO app;
+        CREATE VIEW top WITH (security_barrier) AS SELECT id FROM salaries WHERE amount > 900; ALTER VIEW top OWNER TO app;
+        CREATE MATERIALIZED VIEW counted AS SELECT count(*) FROM top;
+        CREATE VIEW recreated AS SELECT id FROM salaries;
+        CREATE TABLE bonuses (id int CONSTRAINT earner REFERENCES salaries, earlier salaries);
+        CREATE POLICY known ON bonuses USING (id IN (SELECT id FROM salaries));
+        CREATE FUNCTION pay(salaries) RETURNS int RETURN $1.amount;
+        CREATE PUBLICATION feed FOR TABLE salaries""")
+    view, key = member.dump("--table=top"), member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner'")
+    member.back_up()
+    member.sql("DROP TABLE salaries CASCADE; CREATE VIEW recreated AS SELECT 1")
+    missing = {each["object"]: each["statement"] for each in member.recover("salaries", "salaries").report["missing"]}
+    assert sorted(missing) == ["function public.pay(public.salaries)", "materialized view public.counted", "policy known on public.bonuses",
+                               "publication relation public.salaries in publication feed", "table column public.bonuses.earlier",
+                               "table constraint earner on public.bonuses", "view public.top"]
+    member.sql("".join(missing.values()))
+    assert member.dump("--table=top") == view
+    assert member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner'") == key
+
+
+def test_a_function_without_a_search_path_is_named_and_the_remedy_works(member):
+    member.sql("""CREATE FUNCTION twice(int) RETURNS int IMMUTABLE RETURN 2 * $1;
+        CREATE FUNCTION doubled(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN twice($1); END';
+        CREATE TABLE numbers (n int, d int GENERATED ALWAYS AS (doubled(n)) STORED); INSERT INTO numbers VALUES (1)""")
+    member.back_up()
+    result = member.recover("numbers", "numbers_old")
+    assert result.error == "extract-search-path" and result.detail.startswith("public.doubled(integer)")
+    member.sql("ALTER FUNCTION doubled SET search_path = public")
+    assert member.recover("numbers", "numbers_old").report["rows"] == 1
+
+
+def test_a_database_with_more_tables_than_locks_is_recovered(start_member):
+    member = start_member("max_locks_per_transaction = 10\nmax_connections = 10\nmax_wal_senders = 0\nmax_worker_processes = 0\nshared_buffers = 1MB")
+    member.sql("CREATE DATABASE app")
+    member.sql("SELECT format('CREATE TABLE t%s ()', generate_series(1, 2500)) \\gexec", "app")
+    member.back_up()
+    assert member.recover("", "app_old", database="app").report["tables"] == 2500
+    assert member.sql("SELECT count(*) FROM pg_tables WHERE schemaname = 'public'", "app_old") == "2500"
+
+
+def test_settings_of_the_superuser_do_not_matter(member, odd_settings):
+    member.sql(SALARIES + odd_settings)
+    member.back_up()
+    assert member.recover("salaries", "salaries_old").report["rows"] == 1000
+    assert member.sql("SELECT count(*) FROM salaries_old") == "1000"
