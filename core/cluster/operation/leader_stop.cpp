@@ -45,9 +45,10 @@ QStringList leaderStopDelays(const Project &project, const ClusterFacts &facts)
     return delays;
 }
 
-std::optional<Error> refusalOfBacklog(const QList<HostFacts> &hosts)
+std::optional<Error> refusalOfBacklog(const QString &cluster, const QList<HostFacts> &hosts)
 {
     for (const HostFacts &host : hosts) {
+        QStringList backlogs;
         for (const auto &[directory, control] : host.control.asKeyValueRange()) {
             if (!control.walBacklogs)
                 return refusal("archiving-failed",
@@ -55,13 +56,16 @@ std::optional<Error> refusalOfBacklog(const QList<HostFacts> &hosts)
                                    .arg(host.host, directory),
                                Words::tr("Mount or repair the disk. If it is lost, power off the host and remove it "
                                          "with --unreachable."));
-            if (!control.walBacklogs->isEmpty())
-                return refusal(
-                    "archiving-failed",
-                    Words::tr("%1 still has unarchived WAL in %2").arg(host.host, control.walBacklogs->first()),
-                    Words::tr("Wait until it is archived; howdahctl status shows the progress. To accept a gap in the "
-                              "archive, move that directory away."));
+            backlogs << *control.walBacklogs;
         }
+        // Without a data directory, only the member check knows where the backlog is.
+        if (const MemberReport report = memberReport(cluster, host); host.control.isEmpty() && report.backlogFiles > 0)
+            backlogs << report.backlogDirectory;
+        if (!backlogs.isEmpty())
+            return refusal("archiving-failed",
+                           Words::tr("%1 still has unarchived WAL in %2").arg(host.host, backlogs.first()),
+                           Words::tr("Wait until it is archived; howdahctl status shows the progress. To accept a gap "
+                                     "in the archive, move that directory away."));
     }
     return std::nullopt;
 }

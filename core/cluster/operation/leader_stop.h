@@ -14,8 +14,8 @@ namespace howdah {
 /// For previews: what could delay the leader's shutdown, a sentence each. Pure.
 [[nodiscard]] QStringList leaderStopDelays(const Project &project, const ClusterFacts &facts);
 
-/// For an operation after which these hosts' WAL backlogs would never be archived. It does not depend on the member check.
-[[nodiscard]] std::optional<Error> refusalOfBacklog(const QList<HostFacts> &hosts);
+/// For an operation after which these hosts' WAL backlogs would never be archived.
+[[nodiscard]] std::optional<Error> refusalOfBacklog(const QString &cluster, const QList<HostFacts> &hosts);
 
 /// Names the slots whose consumers held up the member's last shutdown.
 [[nodiscard]] QString disconnectedConsumersText(const QString &member, const MemberReport &report);

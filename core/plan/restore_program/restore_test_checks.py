@@ -134,9 +134,16 @@ def check_databases(socket: str, result: Run) -> None:
             raise TestFailure("database", "%s: %s" % (json.dumps(name), error))
     # pg_amcheck exists since PostgreSQL 14, and its extension is part of contrib.
     if shutil.which(program("pg_amcheck")) and psql(socket, "SELECT 1 FROM pg_available_extensions WHERE name = 'amcheck'").stdout:
-        # With this replication role, no event trigger runs for CREATE EXTENSION.
-        check("amcheck", [program("pg_amcheck"), "--all", "--install-missing", "--heapallindexed", "--no-password"], result,
-              **session(socket, session_replication_role="replica"))
+        amcheck = [program("pg_amcheck"), "--all", "--install-missing", "--no-password"]
+        environment = session(socket, session_replication_role="replica")  # no event trigger runs for CREATE EXTENSION
+        try:
+            check("amcheck", amcheck + ["--heapallindexed"], result, **environment)
+        except TestFailure as failure:
+            if "lacks matching index tuple" in failure.args[1]:
+                raise
+            # That option evaluates index expressions, which can fail with pg_amcheck's empty search path.
+            print("checking again without --heapallindexed")
+            check("amcheck", amcheck, result, **environment)
     if TEST["sql"].strip():
         # With the leading comment, psql sends the text to the server even if it starts with a backslash.
         check("sql", [program("psql"), "-Xqw", "-o", "/dev/null", "-c", "/**/" + TEST["sql"]], result, PGDATABASE=TEST["database"], **session(socket))

@@ -187,7 +187,7 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
                                    .arg(primary->name)));
         return builder.finish(redactor);
     }
-    if (const std::optional<Error> backlog = refusalOfBacklog(facts.values())) {
+    if (const std::optional<Error> backlog = refusalOfBacklog(project.cluster, facts.values())) {
         builder.refuse(*backlog);
         return builder.finish(redactor);
     }

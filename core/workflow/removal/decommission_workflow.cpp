@@ -177,7 +177,8 @@ Plan DecommissionWorkflow::plan(const Snapshot &all) const
     if (const std::optional<PlanContext> context =
             learnContext(snapshot.project, snapshot.facts, snapshot.inputs, builder)) {
         refuseUnknownMembers(*context, builder);
-        if (const std::optional<Error> backlog = refusalOfBacklog(all.facts.values()); backlog && !skipsArchive_)
+        if (const std::optional<Error> backlog = refusalOfBacklog(all.project.cluster, all.facts.values());
+            backlog && !skipsArchive_)
             builder.refuse(*backlog);
         const bool archives = !skipsArchive_ && hasLeaderToArchive(*context);
         if (archives)

@@ -159,7 +159,7 @@ std::optional<Error> removalRefusal(const Project &project, const Project &after
     if (!refusal && host.has(Role::Postgres))
         refusal = memberRefusal(project, host, status);
     if (!refusal)
-        refusal = refusalOfBacklog({facts.value(host.name)});
+        refusal = refusalOfBacklog(project.cluster, {facts.value(host.name)});
     if (!refusal && host.has(Role::Etcd) && !order.keepsEtcd)
         refusal = etcdRefusal(after, host.name, facts);
     return refusal;

@@ -97,7 +97,7 @@ std::optional<Error> refusedHealth(const Snapshot &snapshot, const ClusterStatus
                        WorkflowText::tr("cannot upgrade: cluster %1 is not healthy: %2")
                            .arg(status.cluster, unhealthyText(status)),
                        WorkflowText::tr("Find the cause with howdahctl status. Every member must be running."));
-    if (const std::optional<Error> backlog = refusalOfBacklog(snapshot.facts.values()))
+    if (const std::optional<Error> backlog = refusalOfBacklog(status.cluster, snapshot.facts.values()))
         return backlog;
     // The shutdown waits only briefly for the archiver, and the new version cannot archive the old one's WAL.
     if (const HostFacts leader = snapshot.facts.value(status.leader);

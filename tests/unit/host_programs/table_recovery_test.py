@@ -58,20 +58,29 @@ def test_the_result_lists_what_was_dropped_with_the_table(member):
         CREATE VIEW top WITH (security_barrier) AS SELECT id FROM salaries WHERE amount > 900; ALTER VIEW top OWNER TO app;
         CREATE MATERIALIZED VIEW counted AS SELECT count(*) FROM top;
         CREATE VIEW recreated AS SELECT id FROM salaries;
-        CREATE TABLE bonuses (id int CONSTRAINT earner REFERENCES salaries, earlier salaries);
+        CREATE TABLE bonuses (id int CONSTRAINT earner REFERENCES salaries, earlier salaries) PARTITION BY LIST (id);
+        CREATE TABLE other_bonuses PARTITION OF bonuses DEFAULT;
         CREATE POLICY known ON bonuses USING (id IN (SELECT id FROM salaries));
         CREATE FUNCTION pay(salaries) RETURNS int RETURN $1.amount;
         CREATE PUBLICATION feed FOR TABLE salaries""")
-    view, key = member.dump("--table=top"), member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner'")
+    view, key = member.dump("--table=top"), member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner' AND conparentid = 0")
     member.back_up()
-    member.sql("DROP TABLE salaries CASCADE; CREATE VIEW recreated AS SELECT 1")
+    member.sql("DROP TABLE salaries CASCADE; CREATE VIEW recreated AS SELECT 1; CREATE ROLE analyst; ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO analyst")
     missing = {each["object"]: each["statement"] for each in member.recover("salaries", "salaries").report["missing"]}
     assert sorted(missing) == ["function public.pay(public.salaries)", "materialized view public.counted", "policy known on public.bonuses",
                                "publication relation public.salaries in publication feed", "table column public.bonuses.earlier",
-                               "table constraint earner on public.bonuses", "view public.top"]
+                               "table column public.other_bonuses.earlier", "table constraint earner on public.bonuses", "view public.top"]
     member.sql("".join(missing.values()))
     assert member.dump("--table=top") == view
-    assert member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner'") == key
+    assert member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner' AND conparentid = 0") == key
+
+
+def test_many_dependents_fit_into_the_result(member):
+    member.sql(SALARIES + "SELECT format('CREATE VIEW v%s AS SELECT id, %L FROM salaries', generate_series(1, 60), repeat('x', 3000)) \\gexec")
+    member.back_up()
+    member.sql("DROP TABLE salaries CASCADE")
+    result = member.recover("salaries", "salaries")
+    assert len(result.report["missing"]) == 60 and len(result.output) < 65536
 
 
 def test_a_function_without_a_search_path_is_named_and_the_remedy_works(member):

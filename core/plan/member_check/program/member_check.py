@@ -50,7 +50,7 @@ class MemberCheck:
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
         self.fence = Fence(settings, self.state.get("fence", {}))
         self.histories = SharedHistories(Etcd(settings))
-        self.backlog: Dict[str, Any] = {}
+        self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
         self.last_unhealthy = self.last_standby = time.monotonic()
 
@@ -92,10 +92,11 @@ class MemberCheck:
         self.lost_leader = position
 
     def count_backlog(self) -> None:
-        if os.path.exists(self.settings.data + "/global/pg_control"):
-            wal = Wal(self.settings.cluster, self.settings.data)
-            files = len(waiting_in(wal.backlog))
-            self.backlog = {"files": files, "directory": wal.backlog, "since": self.backlog.get("since", int(time.time()))} if files else {}
+        """A backlog outlasts the data directory, for example during a reinitialization."""
+        has_data = os.path.exists(self.settings.data + "/global/pg_control")
+        directory = Wal(self.settings.cluster, self.settings.data).backlog if has_data else self.backlog.get("directory", "")
+        files = len(waiting_in(directory))
+        self.backlog = {"files": files, "directory": directory, "since": self.backlog.get("since", int(time.time()))} if files else {}
 
     def archive_backlog(self) -> None:
         if self.backlog and self.activity.is_in_cluster():

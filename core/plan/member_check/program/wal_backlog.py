@@ -168,7 +168,7 @@ def requeue_received(wal: Wal, history: str) -> None:
     for name in wal.with_status(".done"):
         fork = forks.get(int(name[:8], 16), 0)
         try:
-            if fork and (name.endswith(".history") or SEGMENT.match(name) and wal.end_of(name) <= fork):
+            if name.endswith(".history") or SEGMENT.match(name) and wal.end_of(name) <= fork:
                 with open(wal.status(name + ".done"), "r+") as file:
                     file.write(REQUEUED)
                 os.rename(file.name, wal.status(name + ".ready"))

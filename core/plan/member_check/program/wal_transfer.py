@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 
-from member_processes import log, processes, read, replace_file, server_is
+from member_processes import Process, log, processes, read, replace_file, server_is
 from wal_backlog import DIFFERENT_COPY, REQUEUED, SEGMENT, Wal, copy, keep_unarchived, requeue_received
 
 STALL_SECONDS = 3  # without any I/O
@@ -124,8 +124,22 @@ def await_download(wal: Wal, name: str, staged: str) -> "int | None":
         time.sleep(0.2 if is_down else 0.01)
 
 
-def only_tests_existence(name: str, trail: str) -> bool:
-    """PostgreSQL tests for one history file after another until one is missing. A standby then requests the last one again, to follow it."""
+def may_use_cache(wal: Wal, name: str) -> bool:
+    """Cached history files only reserve their numbers (member_timelines.py). A standby must not follow one: the timeline may be abandoned, or its
+    WAL out of reach, and a promotion before the fork would write an invalid history. Call this for every request.
+
+    PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a segment, it takes the last one as
+    its target. Later, a standby first requests that file again. A promotion does not.
+    """
+    startup = Process(os.getppid())
+    while startup.pid > 1 and startup.name not in ("postgres", "postmaster"):
+        startup = Process(startup.parent)
+    trail = "%s/get-%s-trail" % (wal.work, startup.identity)
+    if not name.endswith(".history"):
+        replace_file(trail, "")
+        return False
+    if not os.path.exists(trail):
+        return False
     earlier = read(trail).split()
     replace_file(trail, " ".join(earlier[-1:] + [name]))
     return earlier != [name, "%08X.history" % (int(name[:8], 16) + 1)]
@@ -136,16 +150,13 @@ def get(wal: Wal, name: str, path: str) -> int:
     if os.path.isabs(path):  # pg_rewind does not try again
         return subprocess.call(get_command(wal, name, path))
     cached = "%s/%s" % (wal.histories, name)
-    prefix = "%s/get-%s-" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0])
-    staged = prefix + name
+    staged = "%s/get-%s-%s" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0], name)
     try:
         keep_unarchived(wal)
     except OSError as error:
         log("could not keep the unarchived WAL: %s" % error)
     os.makedirs(wal.histories, exist_ok=True)
-    # The cache only reserves numbers; see member_timelines.py. A standby must not follow such a timeline, whose WAL may be out of reach: promoted
-    # before the fork, it would write an invalid history. A server does not start if the newest timeline that it finds is an abandoned one.
-    may_use_cache = name.endswith(".history") and only_tests_existence(name, prefix + "trail") and not server_is("starting", wal.data)
+    uses_cache = may_use_cache(wal, name)
     # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files never change.
     if name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
         return NOT_FOUND
@@ -156,7 +167,7 @@ def get(wal: Wal, name: str, path: str) -> int:
     elif status == NOT_FOUND and not is_known_missing:
         replace_file(staged + ".missing", "")
     if status != 0:  # pgBackRest also reports a file as missing if one repository lacks it and the other fails
-        return 0 if may_use_cache and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
+        return 0 if uses_cache and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
     if name.endswith(".history"):
         copy(staged, cached)
     try:
@@ -169,10 +180,14 @@ def get(wal: Wal, name: str, path: str) -> int:
 
 
 def provide_skipped_histories(wal: Wal, history: str) -> None:
-    """A replica requests every history file up to the leader's, including those of the timelines that the promotion has skipped."""
+    """A replica requests every history file up to the leader's, including those of the timelines that the promotion has skipped.
+
+    requeue_received() then archives them, because a restore would take the number of a missing one.
+    """
     for name in os.listdir(wal.histories) if os.path.isdir(wal.histories) else []:
         if name.endswith(".history") and name < history and not os.path.exists("%s/%s" % (wal.directory, name)):
             copy("%s/%s" % (wal.histories, name), "%s/%s" % (wal.directory, name))
+            open(wal.status(name + ".done"), "w").close()
 
 
 def push(wal: Wal, path: str) -> int:

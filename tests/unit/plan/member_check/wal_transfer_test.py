@@ -92,23 +92,24 @@ class WalTransfer(unittest.TestCase):
         self.put("repository/00000002.history", "two")
         member_timelines.cache_archived_histories(self.wal)
         (self.root / "repository").rename(self.root / "gone")
-        self.assertEqual([self.get("00000002.history"), self.get("00000003.history")], ["two", 1])
+        self.assertEqual([self.get(segment(1)), self.get("00000002.history"), self.get("00000003.history")], [1, "two", 1])
 
     def test_a_cached_history_file_counts_when_the_repository_that_answers_lacks_it(self):
         self.put("repository/00000002.history", "two")
         member_timelines.cache_archived_histories(self.wal)
         (self.root / "repository/00000002.history").unlink()
-        self.assertEqual([self.get("00000002.history"), self.get("00000002.history")], ["two", "two"])
-        self.put("data/postmaster.pid", "1\n" * 7 + "starting\n")
-        self.assertEqual(self.get("00000002.history"), 1)
+        self.assertEqual(self.get("00000002.history"), 1, "not at the start of recovery")
+        self.assertEqual([self.get(segment(1)), self.get("00000002.history"), self.get("00000002.history")], [1, "two", "two"])
 
     def test_a_standby_does_not_follow_a_cached_timeline_but_skips_it_when_promoted(self):
         self.put("wal_transfer_demo/history-7/00000002.history", "two")
+        self.get(segment(1))
         search, promotion = (2, 3, 2), (2, 3)
         self.assertEqual([self.get("0000000%d.history" % timeline) for timeline in search + promotion], ["two", 1, 1, "two", 1])
         self.add_wal("00000003.history", "ready", "1\t0/1000100\tpromoted\n")
         self.assertEqual(self.call("archive-push", "pg_wal/00000003.history"), 0)
         self.assertEqual((self.root / "data/pg_wal/00000002.history").read_text(), "two")
+        self.assertIn("00000002.history", self.wal.with_status(".ready"))
 
     def test_a_member_learns_from_etcd_of_timelines_that_it_never_saw(self):
         etcd = FakeEtcd()
@@ -118,6 +119,7 @@ class WalTransfer(unittest.TestCase):
         member_timelines.SharedHistories(etcd).run(wal_backlog.Wal("demo", f"{self.root}/leader/data"), True, True)
         member_timelines.SharedHistories(etcd).run(self.wal, False, False)
         (self.root / "repository").rmdir()
+        self.get(segment(1))
         self.assertEqual([self.get("0000000%d.history" % timeline) for timeline in (2, 3, 4)], ["skipped", "three", 1])
 
     def test_only_the_primary_replaces_a_history_file_in_etcd(self):
