@@ -48,10 +48,13 @@ qt_add_resources(howdah_render templates PREFIX /templates BASE "${CMAKE_SOURCE_
 # So is what PostgreSQL knows of its parameters.
 qt_add_resources(howdah_project parameters PREFIX /parameters BASE "${CMAKE_CURRENT_SOURCE_DIR}/project" FILES "${CMAKE_CURRENT_SOURCE_DIR}/project/parameters.txt")
 
-# So are the scripts that run on hosts, each by its file name.
+# So are the scripts that run on hosts, each by its file name. The modules of the Python package keep their path.
 file(GLOB_RECURSE host_scripts CONFIGURE_DEPENDS *.sh *.py *.pl)
 foreach(script IN LISTS host_scripts)
     cmake_path(GET script FILENAME alias)
+    if(script MATCHES "/core/programs/(howdah/.*)")
+        set(alias "${CMAKE_MATCH_1}")
+    endif()
     set_source_files_properties("${script}" PROPERTIES QT_RESOURCE_ALIAS "${alias}")
 endforeach()
 qt_add_resources(howdah_tools host_scripts PREFIX /scripts FILES ${host_scripts})

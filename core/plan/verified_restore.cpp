@@ -5,10 +5,9 @@
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/layout/disk_layout.h"
-#include "core/tools/host_script.h"
+#include "core/tools/host_program.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 namespace howdah {
@@ -55,19 +54,15 @@ QJsonObject withClone(QJsonObject order, const std::optional<CloneOrder> &clone)
     if (!clone)
         return order;
     order.insert(QStringLiteral("stanza"), clone->stanza);
-    order.insert(QStringLiteral("clone"), QJsonObject{{QStringLiteral("config"), clone->config},
-                                                      {QStringLiteral("roles"), clone->rolesSql},
-                                                      {QStringLiteral("version"), clone->version}});
+    order.insert(QStringLiteral("clone_config"), clone->config);
+    order.insert(QStringLiteral("clone_roles"), clone->rolesSql);
+    order.insert(QStringLiteral("clone_version"), clone->version);
     return order;
 }
 
 Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
 {
-    const QJsonObject order = restoreProgramOrder(project, mode, restore);
-    return Command::script(
-        hostScript("run_restore_program.sh"),
-        {hostScript("verified_restore.py"),
-         QString::fromUtf8(QJsonDocument(withClone(order, restore.clone)).toJson(QJsonDocument::Compact))});
+    return hostProgram("restore.main", withClone(restoreProgramOrder(project, mode, restore), restore.clone));
 }
 
 } // namespace

@@ -7,7 +7,7 @@
 
 namespace howdah {
 
-/// The input of restore_program/restore_clone.py. It removes every file in the directory of `config`.
+/// The input of howdah.restore.clone. It removes every file in the directory of `config`.
 struct CloneOrder {
     QString stanza;
     QString config;   ///< pgBackRest's configuration file for the source's repository
@@ -15,7 +15,7 @@ struct CloneOrder {
     int version = 0;  ///< of the host's PostgreSQL
 };
 
-/// The input of restore_program/verified_restore.py, which both `restore` and `backup.start_from_backup` run.
+/// The input of the program howdah.restore.main, which both `restore` and `backup.start_from_backup` run.
 struct VerifiedRestore {
     QString directory; ///< receives the restored data
     QString binDir{};  ///< empty: the distribution's
@@ -28,7 +28,7 @@ struct VerifiedRestore {
     std::optional<CloneOrder> clone{}; ///< restore the backups of another cluster
 };
 
-/// The JSON argument that all programs in restore_program take.
+/// The order of the programs that restore or rewind (core/programs/howdah/restore/order.py).
 [[nodiscard]] QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore);
 /// Restores the newest intact backup, replays WAL, and verifies the result. The repository is not changed.
 [[nodiscard]] Command restoreAndVerify(const Project &project, const VerifiedRestore &restore);

@@ -4,10 +4,10 @@
 #include "core/plan/verified_restore.h"
 #include "core/recovery/recovery_text.h"
 #include "core/run/engine/detached_script.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 #include "core/tools/tool_calls.h"
 
-#include <QJsonDocument>
 #include <QJsonObject>
 
 namespace howdah {
@@ -186,8 +186,7 @@ Command rewindMember(const Project &project, const QString &data, const QString 
     order.insert(QStringLiteral("original"), inPlace ? QString() : kept);
     order.insert(QStringLiteral("source"), leader == nullptr ? QString() : leader->memberAddress());
     return Command::script(hostScript("rewind_member.sh"),
-                           {hostScript("rewind_member.py"),
-                            QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact)), data, kept, copy})
+                           QStringList{data, kept, copy} + hostProgramArguments("restore.rewind", order))
         .detached(QLatin1String(rewindName))
         .within(48h)
         .shownAs(QStringLiteral("%1 %2 %3 && pg_rewind --target-pgdata=%3 --restore-target-wal && mv %3 %4")

@@ -37,7 +37,7 @@ public:
         return newest;
     }
 
-    /// For a time or a label that no current backup leads to. database_of_target() in restore_archive.py chooses the same way.
+    /// For a time or a label that no current backup leads to. database_of_target() in howdah.restore.archive chooses the same way.
     [[nodiscard]] std::optional<BackupStatus> earlierBackup() const
     {
         std::optional<BackupStatus> newest;

@@ -7,7 +7,7 @@
 
 namespace howdah {
 
-/// What a restore has reached, as core/plan/restore_program/verified_restore.py reports it.
+/// What a restore has reached, as the program howdah.restore.main reports it.
 struct RestoreReport {
     QString backup;
     int timeline = 0;          ///< along which WAL was replayed

@@ -25,31 +25,26 @@ QString expandScript(const QString &name, QStringList &included)
     static const QRegularExpression shellReference(
         QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/\S+/([\w.]+)\)")re"),
         QRegularExpression::MultilineOption);
-    static const QRegularExpression pythonImport(
-        QStringLiteral(R"re(^from ((?:restore|upgrade)_\w+) import (?:\([^)]*\)|.*)\n)re"),
-        QRegularExpression::MultilineOption);
 
     QFile file(QStringLiteral(":/scripts/") + name);
     if (!file.open(QIODevice::ReadOnly))
         qFatal("script %s is not compiled in", qPrintable(name));
     QString text = QString::fromUtf8(file.readAll());
-    const bool isShell = name.endsWith(QLatin1String(".sh"));
-    if (isShell)
-        text.remove(comment).remove(leadingBlankLines);
+    if (!name.endsWith(QLatin1String(".sh")))
+        return text;
+    text.remove(comment).remove(leadingBlankLines);
     included << name;
 
     QString result;
     qsizetype from = 0;
-    for (auto it = (isShell ? shellReference : pythonImport).globalMatch(text); it.hasNext();) {
-        const QRegularExpressionMatch match = it.next();
+    for (const QRegularExpressionMatch &match : shellReference.globalMatch(text)) {
         result += text.mid(from, match.capturedStart() - from);
         from = match.capturedEnd();
-        const QString other = isShell ? match.captured(1) : match.captured(1) + QLatin1String(".py");
         if (const QString word = match.captured(2); !word.isEmpty()) {
             QStringList includedInWord;
             result += shellQuoted(expandScript(word, includedInWord).remove(comment));
-        } else if (!included.contains(other)) {
-            result += expandScript(other, included);
+        } else if (!included.contains(match.captured(1))) {
+            result += expandScript(match.captured(1), included);
         }
     }
     return result + text.mid(from);

@@ -11,8 +11,6 @@ namespace howdah {
 ///   "$(cat core/facts/live/query.sh)"  is replaced by that script as one quoted word, for `sh -c` or `python3 -c`
 /// Every line of a shell script that begins with # is removed, also within a here-document or a string.
 ///
-/// In a Python script, `from restore_NAME import …` or `from upgrade_NAME import …` is replaced by that module in the same way. All modules then share one namespace.
-///
 /// The library in core/tools/scripts has one function for each tool. To run a tool with a time limit or as another user, set its variable
 /// TOOL_wrapper to the words that precede the program: `pgbackrest_wrapper='timeout -k 1 30'`. To change a variable for one call, use a subshell:
 /// in the /bin/sh of Red Hat 8, `NAME=value function` keeps the value afterwards.

@@ -6,7 +6,7 @@
 
 namespace howdah {
 
-/// The bytes that a restore leaves free on a filesystem. core/plan/restore_program/restore_space.py stops a copy at the same figure.
+/// The bytes that a restore leaves free on a filesystem. howdah.server.space stops a copy at the same figure.
 [[nodiscard]] inline qint64 restoreReserve(const Mount &mount)
 {
     return std::clamp<qint64>(mount.size / 20, 64LL << 20, 4LL << 30);

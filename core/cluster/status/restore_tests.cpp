@@ -56,7 +56,7 @@ std::optional<RestoreTestRun> recordedRun(const QJsonValue &json, const QDateTim
     return run;
 }
 
-/// A test that was skipped does not clear a failure, unless pgbackrest verify has checked what had failed. restore_test_record.py does the same.
+/// A test that was skipped does not clear a failure, unless pgbackrest verify has checked what had failed. howdah.restore_test.record does the same.
 bool leavesStanding(const RestoreTestRun &run, const RestoreTestRun &failure)
 {
     const bool isVerified =

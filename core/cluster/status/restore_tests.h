@@ -6,7 +6,7 @@
 
 namespace howdah {
 
-/// Reads the record that a member keeps for one repository (core/plan/restore_program/restore_test_record.py). It is untrusted
+/// Reads the record that a member keeps for one repository (howdah.restore_test.record). It is untrusted
 /// input: a run that is malformed, or that finished well after `now`, is left out. `now` may be invalid.
 [[nodiscard]] RestoreTestStatus parseRestoreTestRecord(const QByteArray &json, const QDateTime &now = {},
                                                        const QString &location = {});

@@ -4,10 +4,10 @@
 #include "core/plan/verified_restore.h"
 #include "core/project/repositories.h"
 #include "core/render/text_template.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 
 #include <QJsonArray>
-#include <QJsonDocument>
 #include <QJsonObject>
 
 namespace howdah {
@@ -31,19 +31,19 @@ QByteArray restoreTestProgram(const Project &project, const RestoreTestOrder &or
                                            {.directory = order.dataDirectory + QStringLiteral(".restore-test"),
                                             .binDir = project.packages.repository.binDir,
                                             .onlyCopy = true});
-    json.insert(QStringLiteral("test"),
-                QJsonObject{{QStringLiteral("host"), order.host},
-                            {QStringLiteral("members"), members},
-                            {QStringLiteral("state"), RestoreTestNames(project).stateDirectory()},
-                            {QStringLiteral("repositories"), repositories},
-                            {QStringLiteral("locations"), locations},
-                            {QStringLiteral("shared_schedule"), isShared ? settings.schedule : QString()},
-                            {QStringLiteral("sql"), settings.sql},
-                            {QStringLiteral("database"), settings.database}});
-    return QStringLiteral("#!/bin/sh\n# Written by Howdah.\nset -eu\nset -- %1 %2 \"$@\"\n%3")
-        .arg(shellQuoted(hostScript("restore_test.py")),
-             shellQuoted(QString::fromUtf8(QJsonDocument(json).toJson(QJsonDocument::Compact))),
-             hostScript("run_restore_program.sh"))
+    const QJsonObject test{{QStringLiteral("host"), order.host},
+                           {QStringLiteral("members"), members},
+                           {QStringLiteral("state"), RestoreTestNames(project).stateDirectory()},
+                           {QStringLiteral("repositories"), repositories},
+                           {QStringLiteral("locations"), locations},
+                           {QStringLiteral("shared_schedule"), isShared ? settings.schedule : QString()},
+                           {QStringLiteral("sql"), settings.sql},
+                           {QStringLiteral("database"), settings.database}};
+    for (auto entry = test.begin(); entry != test.end(); ++entry)
+        json.insert(entry.key(), entry.value());
+    return QStringLiteral("#!/bin/sh\n# Written by Howdah.\nset -eu\nset -- %1 \"$@\"\n%2")
+        .arg(Command::program(hostProgramArguments("restore_test.main", json)).shellWords(),
+             hostScript("run_program.sh"))
         .toUtf8();
 }
 

@@ -1,9 +1,10 @@
 # shellcheck shell=sh
-# PROGRAM ORDER DATA KEPT COPY: creates DATA from the renamed data KEPT, by running rewind_member.py on COPY. If COPY is the working copy of an
+# DATA KEPT COPY PROGRAM…: creates DATA from the renamed data KEPT, by running howdah.restore.rewind on COPY. If COPY is the working copy of an
 # in-place restore, KEPT is used up. If pg_rewind fails, DATA stays absent, and Patroni reinitializes the member when it is started.
 . core/tools/scripts/data_layout.sh
-. core/tools/scripts/patroni_python.sh
-data=$3 kept=${4#"$3"} copy=${5#"$3"}
+. core/programs/call_program.sh
+data=$1 kept=${2#"$1"} copy=${3#"$1"}
+shift 3
 cd /
 [ ! -e "$data" ] || exit 0
 remove_data_copy "$data" "$copy"
@@ -13,7 +14,7 @@ if [ "$copy" = .restoring ]; then # under the name KEPT, half rewound data could
     move_data_in "$data" "$kept"
     move_data_aside "$data" "$copy"
 fi
-if run_patroni_python -I -u -c "$1" "$2"; then
+if call_program "$@"; then
     refuse_shared_parts "$data" "$copy"
     move_data_in "$data" "$copy"
 else

@@ -37,7 +37,7 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup was taken, because this member is no longer the leader"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Start the backup again.")},
 
-    // Error codes of verified_restore.py. They come before the messages of PostgreSQL and pgBackRest that accompany them.
+    // Error codes of howdah.restore. They come before the messages of PostgreSQL and pgBackRest that accompany them.
     {"restore-gap", u"^howdah-error restore-gap (\\S+) (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL segment %1 is missing from the repository, so the recovery target was "
                                             "not reached; the latest recoverable time is %2"),

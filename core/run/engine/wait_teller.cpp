@@ -30,7 +30,7 @@ QString awaited(const QString &word, const QString &detail)
     return {};
 }
 
-/// "howdah-progress DONE TOTAL RATE" of restore_files.py.
+/// "howdah-progress DONE TOTAL RATE" of howdah.restore.files.
 std::optional<TransferProgress> transferIn(const QString &line)
 {
     static const QRegularExpression form(QStringLiteral(R"re(^howdah-progress (\d{1,18}) (\d{1,18}) (\d{1,18})$)re"));

@@ -9,7 +9,7 @@
 
 namespace howdah {
 
-/// What core/plan/restore_program/extract_from_copy.py has recovered.
+/// What the program howdah.extract.main has recovered.
 struct ExtractReport {
     qint64 tables = 0; ///< partitions are not counted
     qint64 rows = 0;

@@ -6,13 +6,11 @@
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
 #include "core/recovery/restore_picture.h"
-#include "core/tools/host_script.h"
+#include "core/tools/host_program.h"
 #include "core/workflow/copies/kept_copy_workflow.h"
 #include "core/workflow/extract/dump_download.h"
 #include "core/workflow/recovery/recovery_plan.h"
 #include "core/workflow/workflow_text.h"
-
-#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -129,9 +127,7 @@ Command ExtractWorkflow::command(const Snapshot &snapshot, const char *mode, con
                             {QStringLiteral("new_name"), order_.newName},
                             {QStringLiteral("file"), dumpOnHost(copy)},
                             {QStringLiteral("replica_space"), replicaSpace(clusterStatus(project, snapshot.facts))}};
-    return Command::script(
-        hostScript("run_restore_program.sh"),
-        {hostScript("extract_from_copy.py"), QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))});
+    return hostProgram("extract.main", order);
 }
 
 Plan ExtractWorkflow::plan(const Snapshot &snapshot) const

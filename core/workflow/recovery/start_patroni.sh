@@ -2,7 +2,7 @@
 # UNIT [DATA [if-present]]: enables and starts Patroni. With if-present, it does nothing if DATA does not exist.
 . core/tools/scripts/data_layout.sh
 
-# KEPT: whether each filesystem can hold the data a second time, with the reserve of a restore (restore_space.py).
+# KEPT: whether each filesystem can hold the data a second time, with the reserve of a restore (howdah.server.space).
 fits_again() {
     { echo "$1" && data_parts "$1"; } | while IFS= read -r part; do
         echo "$(du -sxk --exclude="$1/pg_wal" "$part/" | cut -f 1) $(df -k --output=size,avail,target "$part/" | tail -n 1)"

@@ -5,11 +5,11 @@
 #include "core/plan/etcd_member_commands.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/copies/kept_copy_workflow.h"
 #include "core/workflow/workflow_text.h"
 
-#include <QJsonDocument>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -39,12 +39,12 @@ QString UpgradeCommands::stoppedFile() const
 }
 
 /// All programs have the same unit, so two of them never work on a member's copy at once.
-Command UpgradeCommands::program(const char *script, const char *mode, const QString &member,
+Command UpgradeCommands::program(const char *module, const char *mode, const QString &member,
                                  const QJsonObject &more) const
 {
     QJsonObject order{{QStringLiteral("mode"), QLatin1String(mode)},
-                      {QStringLiteral("from"), state_.from},
-                      {QStringLiteral("to"), state_.to},
+                      {QStringLiteral("old_version"), state_.from},
+                      {QStringLiteral("new_version"), state_.to},
                       {QStringLiteral("old_bin"), bin(member, state_.from)},
                       {QStringLiteral("bin"), bin(member, state_.to)},
                       {QStringLiteral("copy"), data(member) + upgradingSuffix},
@@ -56,10 +56,7 @@ Command UpgradeCommands::program(const char *script, const char *mode, const QSt
                       {QStringLiteral("jobs"), jobs(member)}};
     for (auto entry = more.begin(); entry != more.end(); ++entry)
         order.insert(entry.key(), entry.value());
-    return Command::script(hostScript("run_restore_program.sh"),
-                           {hostScript(script), QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))})
-        .detached(QStringLiteral("upgrade"))
-        .within(48h);
+    return hostProgram(module, order).detached(QStringLiteral("upgrade")).within(48h);
 }
 
 Command UpgradeCommands::check(const QString &member) const
@@ -70,9 +67,10 @@ Command UpgradeCommands::check(const QString &member) const
         memberSlots.append(name.toLower().replace(notInSlotName, QStringLiteral("_")));
     const bool isFullCopy =
         member == state_.leader && !state_.linked.contains(member) && !hasReflinksOn(snapshot_, member);
-    return program("upgrade_check.py", "check", member,
+    return program("upgrade.check", "check", member,
                    {{QStringLiteral("member_slots"), memberSlots},
                     {QStringLiteral("full_copy"), isFullCopy},
+                    {QStringLiteral("has_replicas"), memberSlots.size() > 1},
                     {QStringLiteral("has_backups"), snapshot_.project.backup.type != RepositoryType::None}})
         .shownAs(member == state_.leader
                      ? WorkflowText::tr("check extensions, settings, locales, slots and space; run pg_upgrade --check; "
@@ -84,7 +82,7 @@ Command UpgradeCommands::check(const QString &member) const
 Command UpgradeCommands::rehearse(const QString &member, const QString &source) const
 {
     const bool leaderCopiesAll = !state_.linked.contains(state_.leader) && !hasReflinksOn(snapshot_, state_.leader);
-    return program("upgrade_rehearsal.py", "rehearse", member,
+    return program("upgrade.rehearsal", "rehearse", member,
                    {{QStringLiteral("source"), source},
                     {QStringLiteral("hard_links"), !leaderCopiesAll && !hasReflinksOn(snapshot_, member)},
                     {QStringLiteral("extensions_script"), hostScript("update_extensions.sh")},
@@ -114,7 +112,7 @@ Command UpgradeCommands::removeState() const
 
 Command UpgradeCommands::prepare() const
 {
-    return program("upgrade_member.py", "prepare", state_.leader)
+    return program("upgrade.member", "prepare", state_.leader)
         .shownAs(QStringLiteral("initdb -D %1%2 && pg_upgrade --check").arg(data(state_.leader), upgradingSuffix));
 }
 
@@ -132,7 +130,7 @@ Command UpgradeCommands::pause() const
 Command UpgradeCommands::runPgUpgrade() const
 {
     const QString &leader = state_.leader;
-    return program("upgrade_member.py", "upgrade", leader)
+    return program("upgrade.member", "upgrade", leader)
         .shownAs(QStringLiteral("cp -a %1 %2 %2%3/old-version && pg_upgrade --link --jobs=%4")
                      .arg(state_.linked.contains(leader) ? QStringLiteral("--link") : QStringLiteral("--reflink=auto"),
                           data(leader), upgradingSuffix, QString::number(jobs(leader))));
@@ -157,16 +155,16 @@ Command UpgradeCommands::send(const QStringList &replicas) const
     for (const QString &replica : replicas)
         addresses.insert(replica, snapshot_.project.findHost(replica)->memberAddress());
     return program(
-               "upgrade_transfer.py", "send", state_.leader,
+               "upgrade.transfer", "send", state_.leader,
                {{QStringLiteral("replicas"), addresses}, {QStringLiteral("tls"), transferTlsFiles(snapshot_.project)}})
-        .shownAs(WorkflowText::tr("rsync --archive --delete --hard-links --size-only to %1")
+        .shownAs(WorkflowText::tr("rsync the files that pg_upgrade has not linked to %1")
                      .arg(replicas.join(QStringLiteral(", "))));
 }
 
 Command UpgradeCommands::receive(const QString &member) const
 {
     const QString address = snapshot_.project.findHost(member)->memberAddress();
-    return program("upgrade_transfer.py", "receive", member,
+    return program("upgrade.transfer", "receive", member,
                    {{QStringLiteral("address"), address},
                     {QStringLiteral("is_local"), snapshot_.facts.value(member).addresses.contains(address)},
                     {QStringLiteral("tls"), transferTlsFiles(snapshot_.project)}})
@@ -209,7 +207,7 @@ std::vector<Command> UpgradeCommands::startLeader(bool isCertain) const
 {
     const PatroniSettings &patroni = snapshot_.project.patroni;
     return {startPatroni(state_.leader),
-            program("upgrade_start.py", "start", state_.leader,
+            program("upgrade.start", "start", state_.leader,
                     {{QStringLiteral("is_leader"), isCertain},
                      {QStringLiteral("is_rollback"), state_.isRollback},
                      {QStringLiteral("stopped_file"), stoppedFile()},
@@ -241,7 +239,7 @@ Command UpgradeCommands::stop(const QString &member) const
 
 Command UpgradeCommands::copyReplica(const QString &member) const
 {
-    return program("upgrade_member.py", "copy", member)
+    return program("upgrade.member", "copy", member)
         .shownAs(QStringLiteral("cp -a %1 %2 %2%3/old-version")
                      .arg(state_.linked.contains(member) ? QStringLiteral("--link") : QStringLiteral("--reflink=auto"),
                           data(member), upgradingSuffix));
@@ -284,7 +282,7 @@ Command UpgradeCommands::upgradeStanza() const
 
 Command UpgradeCommands::analyze(const QString &member) const
 {
-    return program("upgrade_member.py", "analyze", member)
+    return program("upgrade.member", "analyze", member)
         .detached(QStringLiteral("upgrade-statistics"))
         .shownAs(WorkflowText::tr("vacuumdb --all to analyze every table, then ANALYZE for each partitioned table"));
 }

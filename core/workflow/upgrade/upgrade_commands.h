@@ -44,7 +44,7 @@ public:
     [[nodiscard]] Command analyze(const QString &member) const;
 
 private:
-    [[nodiscard]] Command program(const char *script, const char *mode, const QString &member,
+    [[nodiscard]] Command program(const char *module, const char *mode, const QString &member,
                                   const QJsonObject &more = {}) const;
     [[nodiscard]] Command controlScript(const char *script, const QString &member, int version,
                                         const char *label) const;

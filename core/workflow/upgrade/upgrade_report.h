@@ -40,10 +40,10 @@ struct UpgradeReport {
 
 /// What the facts alone show: the backups, and the version of Patroni. Pure.
 [[nodiscard]] std::vector<UpgradeFinding> findingsInFacts(const Snapshot &snapshot, int to);
-/// `outputs`: of upgrade_check.py, by member. Uses the figures of a recent rehearsal that a member has stored. Pure.
+/// `outputs`: of howdah.upgrade.check, by member. Uses the figures of a recent rehearsal that a member has stored. Pure.
 [[nodiscard]] UpgradeReport reportOfCheck(const Snapshot &snapshot, const UpgradeState &state,
                                           const QMap<QString, QJsonObject> &outputs);
-/// Adds the output of upgrade_rehearsal.py. Pure.
+/// Adds the output of howdah.upgrade.rehearsal. Pure.
 void addRehearsal(UpgradeReport &report, const Snapshot &snapshot, const QString &member, const QJsonObject &output);
 
 /// The result of one call of `howdahctl upgrade`.

@@ -19,7 +19,7 @@ struct LiveCluster {
     /// Adds a healthy pooler and lb2. lb1 holds the virtual IP 10.1.0.50.
     void addEndpoints();
     void lose(const QString &host);
-    /// As restore_test_record.py does for repository 1.
+    /// As howdah.restore_test.record does for repository 1.
     void recordRestoreTest(const QString &host, const QString &result, const QDateTime &finished,
                            const QString &reason = {});
     void setList(const std::function<void(QJsonObject &member)> &change); ///< in everybody's list of members

@@ -13,6 +13,7 @@ import time
 import pytest
 
 CORE = pathlib.Path(__file__).parents[3] / "core"
+sys.path.insert(0, str(CORE / "programs"))
 BIN = max(glob.glob("/usr/lib/postgresql/*/bin/pg_upgrade")).rpartition("/")[0]
 VERSION = int(BIN.split("/")[-2])
 ACCOUNT = dict(user="postgres", group="postgres", extra_groups=[]) if os.getuid() == 0 else {}
@@ -33,7 +34,7 @@ class Result:
         self.output = process.stdout + process.stderr
         marked = dict(line.split(" ", 1) for line in self.output.splitlines() if line.startswith("howdah-"))
         self.error, _, self.detail = marked.get("howdah-error", "").partition(" ")
-        self.report = json.loads(marked.get("howdah-extracted") or marked.get("howdah-upgrade") or "{}")
+        self.report = json.loads(marked.get("howdah-extracted") or marked.get("howdah-upgrade") or marked.get("howdah-restored") or "{}")
         assert (process.returncode == 0) == (not self.error), self.output
 
 
@@ -44,7 +45,7 @@ class Member:
         call("cp", "-a", template, self.data)
         with open(self.data / "postgresql.conf", "a") as file:
             file.write(f"listen_addresses = ''\nunix_socket_directories = '{home}'\nfsync = off\nwal_level = logical\n{settings}\n")
-        (home / "patroni.yml").write_text(json.dumps({"postgresql": {"data_dir": str(self.data)}}))
+        (home / "patroni.yml").write_text(json.dumps({"postgresql": {"data_dir": str(self.data), "authentication": {"replication": {"password": "test"}}}}))
         self.start()
 
     def start(self):
@@ -70,8 +71,8 @@ class Member:
 
     def run(self, program, suffix, **order):
         order = dict(copy=f"{self.data}{suffix}", bin=BIN, port=5432, live_socket=str(self.home), patroni_config=f"{self.home}/patroni.yml") | order
-        return Result(subprocess.run([sys.executable, "-B", f"{self.home.parent}/programs/{program}.py", json.dumps(order)],
-                                     capture_output=True, text=True, cwd="/", timeout=240, env=ENVIRONMENT))
+        return Result(subprocess.run([sys.executable, "-B", "-m", "howdah", program, json.dumps(order)], capture_output=True, text=True, cwd="/",
+                                     timeout=240, env=dict(ENVIRONMENT, PYTHONPATH=str(self.home.parent))))
 
     def back_up(self):
         self.stop()
@@ -81,13 +82,13 @@ class Member:
     def recover(self, table, new_name, database="postgres", mode="load"):
         call("rm", "-rf", f"{self.data}.restored")
         call("cp", "-a", self.home / "backup", f"{self.data}.restored")
-        return self.run("extract_from_copy", ".restored", mode=mode, database=database, schema="public", table=table, new_schema="public",
+        return self.run("extract.main", ".restored", mode=mode, database=database, schema="public", table=table, new_schema="public",
                         new_name=new_name, replica_space={})
 
     def upgrade(self, program, mode, **order):
         """pg_upgrade accepts the same major version on both sides."""
-        versions = {"from": VERSION, "to": VERSION}
-        return self.run(program, ".upgrading", **dict(versions, mode=mode, old_bin=BIN, jobs=2, is_leader=True, hard_links=False) | order)
+        common = dict(old_version=VERSION, new_version=VERSION, mode=mode, old_bin=BIN, jobs=2, is_leader=True, hard_links=False)
+        return self.run("upgrade." + program, ".upgrading", **common | order)
 
 
 def temporary_directory():
@@ -109,9 +110,7 @@ def start_member(template):
     """The programs continue as postgres, which may be unable to read the checkout, so they are copied."""
     members = []
     with temporary_directory() as directory:
-        for folder in ("plan/restore_program", "workflow/upgrade/program"):
-            shutil.copytree(CORE / folder, directory + "/programs", dirs_exist_ok=True)
-        call("test", "-r", directory + "/programs/restore_common.py")
+        shutil.copytree(CORE / "programs/howdah", directory + "/howdah")
 
         def start(settings=""):
             members.append(Member(pathlib.Path(directory, str(len(members))), template, settings))

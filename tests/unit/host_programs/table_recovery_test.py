@@ -1,4 +1,4 @@
-"""extract_from_copy.py: the recovery of one table or database."""
+"""howdah.extract: the recovery of one table or database."""
 
 import pytest
 

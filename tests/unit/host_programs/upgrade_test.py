@@ -8,17 +8,17 @@ CHECKSUM = "SELECT count(*), sum(n) FROM orders"
 
 
 def check(member):
-    return member.upgrade("upgrade_check", "check", member_slots=[], full_copy=False, has_backups=False)
+    return member.upgrade("check", "check", member_slots=[], full_copy=False, has_backups=False, has_replicas=True)
 
 
 def prepare(member, **order):
-    result = member.upgrade("upgrade_member", "prepare", **order)
+    result = member.upgrade("member", "prepare", **order)
     assert not result.error, result.output
     member.stop()
 
 
 def run_pg_upgrade(member, **order):
-    result = member.upgrade("upgrade_member", "upgrade", **order)
+    result = member.upgrade("member", "upgrade", **order)
     assert not result.error, result.output
 
 
@@ -71,10 +71,10 @@ def test_every_table_that_can_be_analyzed_gets_statistics(member):
         CREATE FUNCTION doubled(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN twice($1); END';
         CREATE TABLE broken (n int); CREATE INDEX ON broken (doubled(n)); CREATE TABLE "Small" (n int);
         SET search_path = public; INSERT INTO broken SELECT generate_series(1, 1000); INSERT INTO "Small" VALUES (1)""", "app")
-    result = member.upgrade("upgrade_member", "analyze")
+    result = member.upgrade("member", "analyze")
     assert result.error == "upgrade-statistics" and "public.broken" in result.detail
     analyzed = "SELECT string_agg(DISTINCT tablename, ' ') FROM pg_stats JOIN pg_tables USING (schemaname, tablename) WHERE schemaname = 'public'"
     assert (member.sql(analyzed), member.sql(analyzed, "app")) == ("orders part", "Small")
     member.sql("ALTER FUNCTION doubled SET search_path = public", "app")
-    assert not member.upgrade("upgrade_member", "analyze").error
+    assert not member.upgrade("member", "analyze").error
     assert member.sql(analyzed, "app") == "Small broken"

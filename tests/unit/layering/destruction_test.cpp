@@ -134,8 +134,8 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
          QStringLiteral("core/workflow/removal/remove_cluster_files.sh"),  // Howdah's records of a cluster
          QStringLiteral("core/plan/recipes/metrics/remove_monitoring.sh"), // monitoring's configuration and metrics
          QStringLiteral(
-             "core/workflow/upgrade/scripts/swap_version.sh"), // within an upgrade's own copy, and pgBackRest's spool
-         QStringLiteral("core/workflow/upgrade/program/upgrade_copy.py"), // likewise
+             "core/workflow/upgrade/scripts/swap_version.sh"),   // within an upgrade's own copy, and pgBackRest's spool
+         QStringLiteral("core/programs/howdah/upgrade/copy.py"), // likewise
          QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
@@ -183,8 +183,8 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
                QStringLiteral(R"(\bdropdb\b)"), QStringLiteral(R"(stanza-delete)"), QStringLiteral(R"(pg_resetwal)"),
                QStringLiteral(R"(etcdctl del)"), QStringLiteral(R"(force-new-cluster)"),
                QStringLiteral(R"(apt-get (purge|remove|autoremove))"), QStringLiteral(R"(\buserdel\b)")}),
-        {QStringLiteral("core/plan/restore_program/restore_database.py"),
-         QStringLiteral("core/plan/restore_program/restore_table.py"),
+        {QStringLiteral("core/programs/howdah/extract/database.py"),
+         QStringLiteral("core/programs/howdah/extract/table.py"),
          QStringLiteral("core/plan/recipes/pooler/pooler_role.cpp")});
 }
 
@@ -241,7 +241,7 @@ qsizetype placeIn(const QString &path, const char *head, const char *text)
 TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 {
     // The runbook is text for people, and restores into a new directory.
-    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/plan/restore_program/restore_replay.py"),
+    expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/programs/howdah/restore/replay.py"),
                                                       QStringLiteral("templates/documents/runbook.html")});
     expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data|rewind_member|discard_working_copy)\.sh\b)"),
                  {QStringLiteral("core/recovery/restore_commands.cpp"),
@@ -256,7 +256,7 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 // The restore program removes only the directories of the copy that it is creating.
 TEST(Destruction, PythonRemovesDirectoriesInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(\brmtree\()"), {QStringLiteral("core/plan/restore_program/restore_layout.py")});
+    expectOnlyIn(QStringLiteral(R"(\brmtree\()"), {QStringLiteral("core/programs/howdah/server/layout.py")});
 }
 
 TEST(Destruction, TheExecutorAsksTheGuardBeforeAnyStep)

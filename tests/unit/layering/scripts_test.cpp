@@ -127,24 +127,10 @@ TEST(HostScripts, python_is_ascii)
         EXPECT_EQ(file->toUtf8().size(), file->size()) << file.key().toStdString();
 }
 
-// hostScript() joins the modules, so a second definition would replace the first.
-TEST(HostScripts, restore_modules_define_each_name_once)
-{
-    static const QRegularExpression definition(
-        R"((?m)^(?:def |class )?(?!main\b|Modes:|run_upgrade_program)(\w+)(?:\(|:| =))");
-    QStringList names;
-    for (const QString &text : filesIn({"core"}, {"restore_*.py", "upgrade_*.py"})) {
-        for (const QRegularExpressionMatch &match : definition.globalMatch(text)) {
-            EXPECT_FALSE(names.contains(match.captured(1))) << match.captured(1).toStdString();
-            names << match.captured(1);
-        }
-    }
-    EXPECT_TRUE(names.contains("Archive"));
-}
-
 TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exists)
 {
-    const QMap<QString, QString> scripts = scriptFiles();
+    QMap<QString, QString> scripts = scriptFiles();
+    scripts.removeIf([](const auto &file) { return file.key().startsWith("core/programs/howdah/"); });
     QStringList used;
     const auto collect = [&](const QMap<QString, QString> &files, const char *pattern) {
         const QRegularExpression form(pattern);
@@ -157,11 +143,6 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
     for (QString &path : used) {
         EXPECT_TRUE(scripts.contains(path)) << path.toStdString();
         path = path.section('/', -1);
-    }
-    for (const QString &text : scripts) {
-        static const QRegularExpression module(R"((?m)^from ((?:restore|upgrade)_\w+) import)");
-        for (const QRegularExpressionMatch &match : module.globalMatch(text))
-            used << match.captured(1) + ".py";
     }
     collect(filesIn({"core"}, {"*.cpp"}), R"re("(\w+\.(?:sh|py|pl))")re");
     used.removeDuplicates();
@@ -178,10 +159,7 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
 TEST(HostScripts, tools_are_called_from_one_place)
 {
     QMap<QString, QString> files = scriptsAndTemplates();
-    files.removeIf([](const auto &file) {
-        return file.key().startsWith("core/plan/restore_program/")
-               || file.key().startsWith("core/workflow/upgrade/program/");
-    });
+    files.removeIf([](const auto &file) { return file.key().startsWith("core/programs/howdah/"); });
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
@@ -211,10 +189,10 @@ TEST(HostScripts, patroni_has_one_http_client)
         "core/preflight/backup/send_https.py\n"
         "core/preflight/backup/send_https.sh\n"
         "core/preflight/ports/probe_ports.sh\n"
+        "core/programs/howdah/upgrade/start.py\n"
+        "core/programs/howdah/upgrade/tunnel.py\n"
         "core/tools/scripts/http.sh\n"
         "core/workflow/alerting/send_test_alert.py\n"
-        "core/workflow/upgrade/program/upgrade_start.py\n"
-        "core/workflow/upgrade/program/upgrade_tunnel.py\n"
         "templates/virtual_ip/check_CLUSTER\n");
 }
 

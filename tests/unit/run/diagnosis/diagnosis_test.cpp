@@ -51,7 +51,7 @@ std::vector<Case> cases()
     return all;
 }
 
-/// "howdah-error CODE", or Stop("CODE", …) in verified_restore.py, which adds the prefix when it exits.
+/// "howdah-error CODE", or Stop("CODE", …) in howdah.restore, which adds the prefix when it exits.
 void addErrorCodes(const QString &text, std::set<std::string> &codes)
 {
     static const QRegularExpression code(QStringLiteral(R"((?:howdah-error |\bStop\(")([a-z][a-z0-9-]*))"));

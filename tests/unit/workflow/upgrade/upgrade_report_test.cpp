@@ -1,6 +1,6 @@
 #include "core/workflow/upgrade/upgrade_report.h"
 
-#include "core/tools/host_script.h"
+#include "core/tools/host_program.h"
 #include "tests/support/promised_fields.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 
@@ -77,7 +77,8 @@ TEST_F(UpgradeCheck, AnUnreadableResultIsABlocker)
 TEST_F(UpgradeCheck, EveryCodeOfTheProgramsHasAMessage)
 {
     static const QRegularExpression call(R"re(add_finding\("([a-z-]+)")re");
-    const QString programs = hostScript("upgrade_check.py") + hostScript("upgrade_rehearsal.py");
+    const QString programs =
+        hostProgramArguments("upgrade.check", {}).first() + hostProgramArguments("upgrade.rehearsal", {}).first();
     QStringList codes{"library", "preloaded-library", "idle-slot", "newer-minor", "schema"}; // not named in a call
     for (const QRegularExpressionMatch &match : call.globalMatch(programs))
         codes << match.captured(1);

@@ -220,51 +220,5 @@ TEST(Clone, TheSourceHasNoEffectOnceThereIsDataOrWithStartFromBackup)
     EXPECT_FALSE(summariesOf(lost.plan(), "pg1/restore").contains("origin"));
 }
 
-class CloneProgram : public testing::Test {
-protected:
-    void write(const QString &name, const QByteArray &content) const
-    {
-        QDir(folder_.path()).mkpath(name.section('/', 0, -2));
-        QFile file(folder_.filePath(name));
-        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-        file.write(content);
-    }
-
-    [[nodiscard]] ScriptRun run(const char *statement) const
-    {
-        const QJsonObject clone{{"config", folder_.filePath("source/pgbackrest.conf")},
-                                {"roles", folder_.filePath("source/roles.sql")},
-                                {"version", 17}};
-        const QJsonObject order{
-            {"stanza", "origin"}, {"repository", 1}, {"copy", folder_.filePath("copy")}, {"clone", clone}};
-        return runHere(Command::program({"python3", "-I", "-c", hostScript("restore_clone.py") + statement,
-                                         QString::fromUtf8(QJsonDocument(order).toJson())}),
-                       {}, folder_.path());
-    }
-
-    QTemporaryDir folder_;
-};
-
-TEST_F(CloneProgram, AnotherVersionFailsAndLeavesNoCredentials)
-{
-    write("source/pgbackrest.conf", R"([{"db": [{"id": 1, "version": "15"}], "backup": [{"database": {"id": 1}}]}])");
-    write("source/roles.sql", "");
-    writeProgram(folder_.path(), "pgbackrest", R"(cat "$PGBACKREST_CONFIG")");
-    EXPECT_THAT(run("clone_from_source('')").err.toStdString(), HasSubstr("('clone-version', '15 17')"));
-    EXPECT_TRUE(QDir(folder_.filePath("source")).isEmpty());
-}
-
-TEST_F(CloneProgram, RemovesTheSettingsThatNameTheSource)
-{
-    const QByteArray kept = "archive_timeout = '60s'\nwork_mem = '8MB'\n";
-    const QStringList files{"copy/postgresql.auto.conf", "copy/postgresql.base.conf", "copy/conf.d/archive.conf"};
-    for (const QString &file : files)
-        write(file, "archive_command = 'pgbackrest --stanza=origin archive-push %p'\n  Archive_Library 'other'\n" + kept
-                        + "recovery_target_time = 'now'\nrestore_command='cp'\nprimary_conninfo = 'host=origin'");
-    EXPECT_EQ(run("remove_source_settings()").status, 0);
-    for (const QString &file : files)
-        EXPECT_EQ(contentOf(folder_.filePath(file)), kept) << file.toStdString();
-}
-
 } // namespace
 } // namespace howdah::test::clone_test

@@ -1,12 +1,11 @@
 // The restore script, run against fake pgBackRest and PostgreSQL programs: when it accepts the end of the WAL as the end of the archive.
 
-#include "core/tools/host_script.h"
+#include "core/tools/host_program.h"
 #include "tests/support/local_script.h"
 
 #include <gmock/gmock.h>
 
 #include <QDir>
-#include <QJsonDocument>
 #include <QJsonObject>
 #include <QTemporaryDir>
 
@@ -96,9 +95,7 @@ protected:
                                 {"repository", 1},
                                 {"accepted", ""},
                                 {"incomplete_file", folder_.filePath("incomplete")}};
-        const ScriptRun run = runHere(Command::program({"python3", "-I", "-c", hostScript("verified_restore.py"),
-                                                        QString::fromUtf8(QJsonDocument(order).toJson())}),
-                                      {}, folder_.path());
+        const ScriptRun run = runHere(hostProgram("restore.main", order), {}, folder_.path());
         EXPECT_EQ(run.status == 0, run.out.contains("howdah-restored")) << run.err.toStdString();
         return (run.out + run.err).toStdString();
     }

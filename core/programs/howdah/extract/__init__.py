@@ -1,0 +1,1 @@
+"""Takes a table or database from a restored copy."""

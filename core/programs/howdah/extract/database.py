@@ -1,0 +1,74 @@
+"""Recovers one database. It is loaded under an interim name, and gets its new name when it is complete."""
+
+import time
+from typing import Any, Dict
+
+from howdah.extract.order import EXTRACT
+from howdah.extract.transfer import Connection, require_load_space, sql_name, sql_string, transfer
+from howdah.process import Stop
+from howdah.server.member import psql
+
+INTERIM_DATABASE = "howdah_incomplete_recovery"
+
+
+class RecoveredDatabase:
+    def __init__(self, source: Connection) -> None:
+        self.source = source
+        tables = source.rows(
+            "SELECT c.oid::regclass::text AS name, relpersistence FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
+            "WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
+            "AND NOT EXISTS (SELECT FROM pg_inherits WHERE inhrelid = c.oid) "
+            "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e') ORDER BY 1")
+        # ONLY keeps the count away from foreign partitions. The chunks of a hypertable may be compressed, so they are read through it.
+        counted = source.column(
+            "SELECT CASE WHEN EXISTS (SELECT FROM pg_inherits JOIN pg_class k ON k.oid = inhrelid WHERE inhparent = c.oid "
+            "AND k.relnamespace::regnamespace::text ~ '^_timescaledb_') THEN '' ELSE 'ONLY ' END || c.oid::regclass::text "
+            "FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
+            "WHERE relkind = 'r' AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
+            "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')")
+        self.report: Dict[str, Any] = {
+            "tables": len(tables), "rows": source.count_rows(counted),
+            "unlogged": [table["name"] for table in tables if table["relpersistence"] == "u"],
+            "subscriptions": source.column("SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid "
+                                           "WHERE datname = current_database() ORDER BY 1")}
+
+    def prepare_timescaledb(self, schema: str) -> None:
+        """The load creates the newest version of the extension. A retention policy would drop the recovered rows at once."""
+        psql(self.source.socket, "ALTER EXTENSION timescaledb UPDATE", self.source.database)  # must be the first statement of its session
+        self.report["paused_jobs"] = len(self.source.rows(
+            "SELECT %s.alter_job(job_id, scheduled => false)::text FROM timescaledb_information.jobs WHERE job_id >= 1000 AND scheduled" % schema))
+        self.source.execute("ALTER DATABASE %s SET timescaledb.restoring = on" % sql_name(self.source.database))
+
+    def load(self, live: Connection) -> None:
+        require_load_space(live, self.source.sizes("IS NOT NULL"))
+        timescaledb = self.source.column("SELECT extnamespace::regnamespace::text FROM pg_extension WHERE extname = 'timescaledb'")
+        for schema in timescaledb:
+            self.prepare_timescaledb(schema)
+        # pg_restore --create keeps the encoding, locale, owner, privileges and settings, but also the name.
+        other = Connection(self.source.socket, "template1" if self.source.database == "postgres" else "postgres")
+        other.execute("ALTER DATABASE {0} IS_TEMPLATE false; ALTER DATABASE {0} RENAME TO {1}".format(sql_name(self.source.database), INTERIM_DATABASE))
+        discard = "DROP DATABASE IF EXISTS %s WITH (FORCE)" % INTERIM_DATABASE
+        live.execute(discard)  # a power failure can leave one
+        try:
+            transfer(Connection(self.source.socket, INTERIM_DATABASE), ["--create"], live, ["--create"])
+            loaded = Connection(live.socket, INTERIM_DATABASE)
+            loaded.execute("".join("SELECT %s.timescaledb_post_restore();" % schema for schema in timescaledb))
+            loaded.execute("ANALYZE")
+            self.give_new_name(live)
+        finally:
+            psql(live.socket, discard)
+
+    @staticmethod
+    def give_new_name(live: Connection) -> None:
+        """Monitoring and background workers connect to every database, and a session prevents the renaming."""
+        live.execute("ALTER DATABASE %s ALLOW_CONNECTIONS false" % INTERIM_DATABASE)
+        for attempts_left in reversed(range(5)):
+            try:
+                live.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE datname = {0}; BEGIN; ALTER DATABASE {1} RENAME TO {2}; "
+                             "ALTER DATABASE {2} ALLOW_CONNECTIONS true; COMMIT"
+                             .format(sql_string(INTERIM_DATABASE), INTERIM_DATABASE, sql_name(EXTRACT.new_name)))
+                return
+            except Stop:
+                if not attempts_left:
+                    raise
+                time.sleep(1)

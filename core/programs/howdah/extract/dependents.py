@@ -1,0 +1,59 @@
+"""Finds the objects that are dropped with a table (CASCADE), and that a dump of the table does not have."""
+
+import json
+from typing import Dict, List
+
+from howdah.extract.transfer import Connection, sql_string
+
+LONGEST_RESULT = 30000  # bytes; Howdah keeps the last 64 KiB of the output
+
+# An object is a part of the one on which it depends automatically or internally. A view depends on a table through its rule.
+DEPENDENTS_SQL = """
+WITH RECURSIVE edges AS (
+    SELECT classid, objid, objsubid, refclassid, refobjid, refobjsubid, deptype IN ('a', 'i', 'P', 'S') AND classid <> 'pg_publication_rel'::regclass AS is_part
+    FROM pg_depend WHERE objid >= 16384
+    UNION ALL SELECT refclassid, refobjid, 0, classid, objid, 0, false FROM pg_depend WHERE classid = 'pg_rewrite'::regclass AND deptype = 'i' AND objid >= 16384
+), dropped(classid, objid, objsubid, is_part) AS (
+    SELECT 'pg_class'::regclass::oid, oid, 0, true FROM pg_class WHERE oid {family}
+    UNION SELECT e.classid, e.objid, e.objsubid, e.is_part
+    FROM dropped d JOIN edges e ON (refclassid, refobjid) = (d.classid, d.objid) AND d.objsubid IN (0, refobjsubid)
+), whole AS (
+    SELECT classid, objid, objsubid FROM dropped GROUP BY 1, 2, 3 HAVING NOT bool_or(is_part)
+)
+SELECT classid::int8, concat_ws(' ', type, identity) AS object, coalesce(
+    (SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s;', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
+     WHERE (tableoid, oid) = (classid, objid) AND contype = 'f'),
+    (SELECT format('BEGIN; CREATE VIEW %s%s AS%s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; COMMIT;', identity,
+                   ' WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid), relowner::regrole, {grantees}) FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement
+FROM whole, pg_identify_object(classid, objid, objsubid)
+WHERE NOT (classid = 'pg_class'::regclass AND objid {family})
+ORDER BY objid, objsubid"""
+
+
+def shortened(missing: List[Dict[str, str]]) -> List[Dict[str, str]]:
+    """The names are kept in preference to the statements. The last entry counts the names that do not fit."""
+    kept: List[Dict[str, str]] = []
+    size = 0
+    for each in missing:
+        size += len(json.dumps(dict(each, statement="")))
+        if size > LONGEST_RESULT:
+            return kept + [{"object": "(+%d)" % (len(missing) - len(kept)), "statement": ""}]
+        kept.append(dict(each, statement=""))
+    for entry, each in zip(kept, missing):
+        size += len(json.dumps(each["statement"]))
+        if size <= LONGEST_RESULT:
+            entry.update(each)
+    return kept
+
+
+def missing_dependents(source: Connection, family: str, live: Connection) -> List[Dict[str, str]]:
+    """Those that the running cluster lacks, oldest first. Views and foreign keys have the statement that creates them."""
+    # Default privileges would open a view, and with it the table, to these roles.
+    grantees = live.column("SELECT DISTINCT grantee::regrole::text FROM pg_default_acl, aclexplode(defaclacl) WHERE grantee NOT IN (0, defaclrole)")
+    dependents = source.rows(DEPENDENTS_SQL.format(family=family, grantees=sql_string(", ".join(["PUBLIC"] + grantees))))
+    if not dependents:
+        return []
+    existing = set(live.column("SELECT concat_ws(' ', type, identity) FROM (SELECT DISTINCT classid, objid, objsubid FROM pg_depend "
+                               "WHERE objid >= 16384 AND classid IN (%s)) objects, pg_identify_object(classid, objid, objsubid)"
+                               % ", ".join({"%d::oid" % each["classid"] for each in dependents})))
+    return shortened([{"object": each["object"], "statement": each["statement"]} for each in dependents if each["object"] not in existing])

@@ -1,0 +1,146 @@
+"""Connections to the restored and the running server, and pg_dump and pg_restore between them."""
+
+import json
+import os
+import re
+import subprocess
+import tempfile
+from typing import Any, Dict, List, Optional
+
+from howdah.extract.order import EXTRACT
+from howdah.process import Stop
+from howdah.server.member import MEMBER, program, psql, session
+from howdah.server.space import reserve_of
+
+MIB = 1 << 20
+
+
+def sql_name(*parts: str) -> str:
+    """A quoted identifier. As a pattern of pg_dump, it matches only that name."""
+    return ".".join('"%s"' % part.replace('"', '""') for part in parts)
+
+
+def sql_string(text: str) -> str:
+    return "E'%s'" % text.replace("\\", "\\\\").replace("'", "''")
+
+
+def tool_error(stderr: str) -> str:
+    """The server's message, or else the tool's first line."""
+    found = re.search(r"(?:ERROR|FATAL):\s+(.*)", stderr)
+    return found.group(1) if found else stderr.strip().split("\n")[0]
+
+
+class Connection:
+    """One database of a server. Each call opens a session of its own."""
+
+    def __init__(self, socket: str, database: str) -> None:
+        self.socket = socket
+        self.database = database
+        # In the restored data, the application's event triggers must not block or react to the renaming.
+        self.settings = "SET client_encoding = 'UTF8'; " + ("" if socket == MEMBER.live_socket else "SET session_replication_role = replica; ")
+
+    def execute(self, statements: str) -> str:
+        result = psql(self.socket, self.settings + statements, self.database)
+        if result.returncode != 0:
+            raise Stop("extract-failed", tool_error(result.stderr))
+        return result.stdout
+
+    def rows(self, query: str) -> List[Dict[str, Any]]:
+        return list(json.loads(self.execute("SELECT coalesce(json_agg(result), '[]') FROM (%s) result" % query).rstrip("\0")))
+
+    def column(self, query: str) -> List[Any]:
+        return [next(iter(row.values())) for row in self.rows(query)]
+
+    def has_database(self, name: str) -> bool:
+        return bool(self.rows("SELECT oid FROM pg_database WHERE datname = " + sql_string(name)))
+
+    def count_rows(self, tables: List[str]) -> int:
+        return sum(map(int, self.execute("".join("SELECT count(*) FROM %s;" % table for table in tables)).split("\0")[:-1]))
+
+    def sizes(self, condition: str) -> Dict[str, int]:
+        """Bytes by tablespace, of the tables that meet the condition and their indexes."""
+        return {row["spcname"]: row["size"] for row in self.rows(
+            "SELECT spcname, sum(pg_table_size(c.oid))::int8 AS size FROM pg_class c LEFT JOIN pg_index ON indexrelid = c.oid "
+            "JOIN pg_database d ON datname = current_database() JOIN pg_tablespace t ON t.oid = coalesce(nullif(reltablespace, 0), dattablespace) "
+            "WHERE relkind IN ('r', 'm', 'i') AND relnamespace <> 'pg_toast'::regnamespace AND coalesce(indrelid, c.oid) %s GROUP BY 1" % condition)}
+
+    def start(self, tool: str, options: List[str], **streams: Any) -> "subprocess.Popen[bytes]":
+        # A bare name that contains "=" would be read as a connection string.
+        database = "dbname='%s'" % self.database.replace("\\", "\\\\").replace("'", "\\'")
+        argv = [program(tool), "-w", "-d", database, *options]
+        # The names are in UTF-8. Otherwise the data keeps its encoding, because a database in SQL_ASCII can hold any bytes.
+        encoding = {"PGCLIENTENCODING": "UTF8"} if re.search("[^ -~]", "".join(options)) else {}
+        return subprocess.Popen([word.encode("utf-8", "surrogateescape") for word in argv], **streams,
+                                env=dict(os.environ, LC_ALL="C", **session(self.socket), **encoding))
+
+
+def spare_bytes(folder: str) -> int:
+    """The free space of a disk, less a reserve for the running server."""
+    disk = os.statvfs(folder)
+    return disk.f_bavail * disk.f_frsize - reserve_of(disk.f_blocks * disk.f_frsize)
+
+
+def live_folders(live: Connection) -> Dict[str, str]:
+    """The directory of each tablespace, and under the name "" that of the WAL."""
+    data = live.column("SELECT current_setting('data_directory')")[0]
+    folders = {row["spcname"]: row["path"] or data for row in live.rows("SELECT spcname, pg_tablespace_location(oid) AS path FROM pg_tablespace")}
+    return {**folders, "": data + "/pg_wal/"}
+
+
+def require_load_space(live: Connection, sizes: Dict[str, int]) -> None:
+    folders = live_folders(live)
+    wal = min(sum(sizes.values()), live.column("SELECT pg_size_bytes(current_setting('max_wal_size'))")[0])
+    needs: Dict[int, int] = {}
+    for tablespace, size in [*sizes.items(), ("", wal)]:
+        folder = folders.get(tablespace, folders["pg_default"])
+        device = os.stat(folder).st_dev
+        needs[device] = needs.get(device, 0) + size
+        if needs[device] > spare_bytes(folder):
+            raise Stop("extract-space", "%d MiB %s" % (needs[device] // MIB + 1, folder))
+    for replica, free in sorted(EXTRACT.replica_space.items()):
+        if sizes.get("pg_default", 0) + 64 * MIB > free:
+            raise Stop("extract-space", "%d MiB %s" % (sizes.get("pg_default", 0) // MIB + 64, replica))
+
+
+def await_tools(processes: List["subprocess.Popen[bytes]"], folders: List[str]) -> None:
+    """Terminates them before they fill one of these disks. The unit's time limit bounds the wait."""
+    try:
+        for process in reversed(processes):
+            while process.poll() is None:
+                full = next((folder for folder in folders if spare_bytes(folder) < 0), None)
+                if full:
+                    raise Stop("extract-full", full)
+                try:
+                    process.wait(0.5)
+                except subprocess.TimeoutExpired:
+                    pass
+    finally:
+        for process in processes:
+            process.terminate()
+            process.wait()
+
+
+def transfer(source: Connection, selection: List[str], target: Optional[Connection] = None, load_options: Optional[List[str]] = None) -> None:
+    """Dumps into the target, or without one into the order's file. pg_restore fails on a dump that ends early."""
+    options = ["--format=custom", "--strict-names", "--no-subscriptions", *selection]
+    with tempfile.TemporaryFile() as errors:
+        if target is None:
+            with open(os.open(EXTRACT.file, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600), "wb") as file:
+                processes = [source.start("pg_dump", options, stdout=file, stderr=errors)]
+            await_tools(processes, [EXTRACT.file])
+        else:
+            folders = list(live_folders(target).values())
+            dump = source.start("pg_dump", options + ["--compress=0"], stdout=subprocess.PIPE, stderr=errors)
+            processes = [dump, target.start("pg_restore", ["--exit-on-error", *(load_options or [])], stdin=dump.stdout, stderr=errors)]
+            if dump.stdout:
+                dump.stdout.close()  # pg_dump ends when pg_restore does
+            await_tools(processes, folders)
+        if processes[-1].returncode != 0:
+            errors.seek(0)
+            text = errors.read().decode("utf-8", "replace")
+            print(text, end="")
+            # pg_restore runs with an empty search path, in which a function does not find what it names without a schema.
+            caller = re.search(r'(?s)does not exist.*?CONTEXT: +(?:PL/pgSQL function ([^\n]*?) line|SQL function "([^\n]*?)")', text)
+            if caller:
+                raise Stop("extract-search-path", "%s: %s" % (caller.group(1) or caller.group(2), tool_error(text)))
+            raise Stop("extract-failed", tool_error(text) or "exit code %d" % processes[-1].returncode)

@@ -1,0 +1,1 @@
+"""Restores a backup, and rewinds the other members."""

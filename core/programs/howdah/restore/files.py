@@ -1,0 +1,101 @@
+"""Restores the files of a backup. It can start from reflinks to the member's files."""
+
+import os
+import re
+import shutil
+import signal
+import subprocess
+import sys
+import time
+from typing import Any, Dict, List
+
+from howdah.process import Stop, output_of, run, write_synced
+from howdah.restore.archive import Backup, Damaged, pgbackrest
+from howdah.restore.order import RESTORE
+from howdah.restore.seed import seed_copy
+from howdah.server.layout import clear_directory, create_copy_directory, has_live_data, link_part, manifest_links, prepare_parts, refuse_shared_parts
+from howdah.server.member import MEMBER, program
+from howdah.server.settings import ISOLATION
+from howdah.server.space import SpaceWatch
+
+DAMAGE_CODES = (26, 29, 55, 95)  # pgBackRest: checksum, format, missing file, decryption
+
+
+def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
+    for name in ("backup.manifest", "backup.manifest.copy"):
+        result = run(pgbackrest("repo-get", "backup/%s/%s/%s" % (RESTORE.stanza, backup["label"], name)))
+        if result.returncode not in DAMAGE_CODES and "[backup:target]" in output_of(result):
+            return manifest_links(result.stdout)
+    raise Damaged()
+
+
+def run_watched(argv: List[str], directories: List[str], total: int = 0, **options: Any) -> int:
+    """Runs a program that writes to the directories, and returns its exit code.
+
+    pgBackRest's line for each file becomes "howdah-progress DONE TOTAL RATE", in bytes and bytes per second.
+    """
+    process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True,
+                               **options)
+    watch = SpaceWatch(directories, lambda: os.killpg(process.pid, signal.SIGKILL))
+    began, reported = time.monotonic(), 0.0
+    try:
+        for line in process.stdout or []:
+            share = re.search(r" DETAIL: restore .*, ([\d.]+)%\)", line)
+            if share and time.monotonic() - reported >= 2:
+                reported, done = time.monotonic(), total * float(share.group(1)) / 100
+                print("howdah-progress %d %d %d" % (done, total, done / (reported - began) if reported - began >= 1 else 0))
+            elif " DETAIL: " not in line:
+                print(line, end="")
+    except BaseException:
+        os.killpg(process.pid, signal.SIGKILL)
+        raise
+    finally:
+        process.wait()
+        watch.end()
+    return process.returncode
+
+
+def prepare_copy(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
+    """Returns the copy's directory for each link."""
+    if not MEMBER.suffix or (MEMBER.data and os.path.realpath(MEMBER.copy) == os.path.realpath(MEMBER.data)):
+        raise Stop("shared-part", MEMBER.copy)
+    create_copy_directory(MEMBER.data, MEMBER.copy)
+    if os.path.exists(MEMBER.copy + "/postmaster.pid"):
+        if run([program("pg_ctl"), "-D", MEMBER.copy, "status"]).returncode == 0:
+            sys.exit("a server is running on %s; stop it, then try again" % MEMBER.copy)
+        os.unlink(MEMBER.copy + "/postmaster.pid")
+    parts = prepare_parts(backed_up)
+    refuse_shared_parts()
+    if RESTORE.seed and has_live_data():
+        seed_copy(parts)
+    open(MEMBER.copy + "/PG_VERSION", "a").close()  # without this file, pgBackRest ignores --delta
+    return parts
+
+
+def restore_files(backup: Backup, target: List[str]) -> bytes:
+    """Returns postgresql.auto.conf as pgBackRest wrote it."""
+    backed_up = links_in_backup(backup)
+    parts = prepare_copy(backed_up)
+    maps = ["--link-map=pg_wal=" + part if link == "pg_wal" else "--tablespace-map=%s=%s" % (os.path.basename(link), part)
+            for link, part in parts.items() if link in backed_up]
+    argv = ["pgbackrest", "--stanza=" + RESTORE.stanza, "--pg1-path=" + MEMBER.copy, "--delta", "--set=" + backup["label"], *maps,
+            "--log-level-console=detail", *target, *([] if "--type=immediate" in target else ["--target-timeline=current"]),
+            *(["--target-action=promote"] if target else []), "restore"]
+    status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0))
+    if status in DAMAGE_CODES:
+        raise Damaged()
+    if status != 0:
+        sys.exit(status)
+    if "pg_wal" in parts and "pg_wal" not in backed_up:  # older versions of pgBackRest map only the links that a backup has
+        clear_directory(parts["pg_wal"])
+        for name in os.listdir(MEMBER.copy + "/pg_wal"):
+            shutil.move(MEMBER.copy + "/pg_wal/" + name, parts["pg_wal"])
+        link_part("pg_wal", parts["pg_wal"])
+    refuse_shared_parts()
+    # A copy that is started by hand must not archive into the cluster's repository.
+    with open(MEMBER.copy + "/postgresql.auto.conf", "rb") as file:
+        auto_conf = file.read()
+    settings = dict(ISOLATION, unix_socket_directories=MEMBER.copy, hba_file=MEMBER.copy + "/pg_hba.conf", ident_file=MEMBER.copy + "/pg_ident.conf", archive_mode="off")
+    lines = "".join("%s = '%s'\n" % (name, value.replace("'", "''")) for name, value in settings.items())
+    write_synced(MEMBER.copy + "/postgresql.auto.conf", auto_conf + lines.encode())
+    return auto_conf

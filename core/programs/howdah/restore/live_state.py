@@ -1,0 +1,45 @@
+"""What a restore takes over from the running member."""
+
+import json
+import os
+import sys
+from typing import Dict, List
+
+from howdah.process import output_of, run, values_of, write_synced
+from howdah.restore.order import RESTORE
+from howdah.server.member import MEMBER, psql
+from howdah.server.passwords import patroni_passwords, set_passwords
+from howdah.server.private import Server, unusable_databases
+
+
+def saved_state_file() -> str:
+    return MEMBER.data + ".saved-state"
+
+
+def live_state() -> Dict[str, List[str]]:
+    """What a restore needs to know of the running member. An in-place restore has stopped that member, and reads the saved state."""
+    if MEMBER.suffix == ".restoring" and os.path.exists(saved_state_file()):
+        with open(saved_state_file()) as file:
+            return dict(json.load(file))
+    verifiers = psql(MEMBER.live_socket, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL")
+    return {"verifiers": values_of(verifiers.stdout), "unusable": sorted(unusable_databases(MEMBER.live_socket))}
+
+
+def save_live_state() -> None:
+    state = live_state()
+    if not state["verifiers"]:
+        sys.exit("could not read the roles of the running member; start it, or choose another one")
+    os.umask(0o077)
+    write_synced(saved_state_file(), json.dumps(state).encode())
+    output_of(run(["sync", os.path.dirname(saved_state_file())]))
+
+
+def apply_passwords(server: Server) -> None:
+    """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
+    passwords = patroni_passwords()
+    live = live_state()["verifiers"]
+    passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in RESTORE.roles)
+    # The backup may also predate the pooler, or come from a cluster that had one: pg_hba.conf would no longer restrict that role.
+    output_of(psql(server.socket, RESTORE.pooler_sql or
+                   "SELECT 'ALTER ROLE howdah_pooler NOLOGIN' FROM pg_roles WHERE rolname = 'howdah_pooler' \\gexec\n"))
+    set_passwords(server.socket, passwords)

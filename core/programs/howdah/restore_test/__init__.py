@@ -1,0 +1,1 @@
+"""Tests that a backup can be restored."""

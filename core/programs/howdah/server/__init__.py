@@ -1,0 +1,1 @@
+"""A copy of a member's data directory, and the private server that runs on it."""

@@ -1,0 +1,1 @@
+"""Checks, rehearses and runs a major upgrade."""

@@ -1,0 +1,16 @@
+#pragma once
+
+#include "core/remote/command.h"
+
+#include <QJsonObject>
+
+namespace howdah {
+
+/// The arguments of call_program (core/programs/call_program.sh) for a module of the Python package in core/programs/howdah: the text of
+/// all modules that it imports, its name, and its order. `module` is like "restore.main".
+[[nodiscard]] QStringList hostProgramArguments(const char *module, const QJsonObject &order);
+
+/// Runs that module as root, with Patroni's Python.
+[[nodiscard]] Command hostProgram(const char *module, const QJsonObject &order);
+
+} // namespace howdah
