@@ -73,6 +73,9 @@ constexpr FindingWords findingWords[] = {
     {"space", true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} has {available} free, but the upgrade needs {needed}"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "Remove old data directories (howdahctl copies), or enlarge the disk.")},
+    {"rsync", true, QT_TRANSLATE_NOOP("howdah::Workflow", "rsync cannot send files on {hosts}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Install rsync there. With SELinux, look for denials with ausearch -c rsync.")},
     {"physical-slot", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "physical replication slot {object} is not carried over"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
@@ -81,9 +84,10 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP(
          "howdah::Workflow",
          "logical replication slot {object} of database {database} is not carried over from PostgreSQL {from}"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Workflow",
-         "Stop the writers and let its consumer catch up before the upgrade, and create the slot again afterwards.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot "
+                       "again (howdahctl release-slots, if it is in postgres.slots) before starting the writers. "
+                       "Otherwise, resynchronize the consumer.")},
     {"idle-slot", true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "logical replication slot {object} of database {database} has no consumer, "
                                            "and pg_upgrade refuses a slot with unread changes"),
@@ -147,6 +151,93 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP("howdah::Workflow", "extension {object} of database {database} stays at version {first}, "
                                            "because it has no update path to {second}"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, drop the extension and create it again.")},
+    {"removed-name", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "function {object} of database {database} uses names that PostgreSQL {to} no longer has: {detail}"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Look up the replacements in the release notes, and change the function right after the upgrade.")},
+    {"changed-name", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "function {object} of database {database} uses names that return different "
+                                           "values in PostgreSQL {to}: {detail}"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Look up the changes in the release notes, and check whether the function depends on the old values.")},
+    {"numeric-literal", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "function {object} of database {database} contains {detail}, but PostgreSQL "
+                                           "{to} rejects a number that is directly followed by a letter"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Insert a space after the number.")},
+    {"cursor-name", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "function {object} of database {database} returns the cursor {detail}, "
+                                           "which gets a generated name in PostgreSQL {to}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "If callers fetch from it by name, add {detail} := '{detail}'; before OPEN.")},
+    {"search-path", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "function {object} of database {database} uses names without a schema, which ANALYZE, REINDEX "
+                       "and REFRESH MATERIALIZED VIEW do not find in PostgreSQL {to}: {detail}"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Before the upgrade, add the schema to those names, or run ALTER FUNCTION {object} SET "
+                       "search_path = public, pg_temp (list the schemas that it needs).")},
+    {"deferred-trigger", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "function {object} of database {database} reads the current role in a deferred trigger; in "
+                       "PostgreSQL {to}, that is the role that changed the row, not the role that commits"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "If transactions change their role before they commit, check that the function still does what you intend.")},
+    {"createrole", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "role {object} has CREATEROLE, but in PostgreSQL {to} it can manage only roles on which it has ADMIN OPTION"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "For each existing role that it must manage, run GRANT … TO {object} WITH "
+                                           "ADMIN OPTION. This also makes it a member of that role.")},
+    {"md5-password", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "PostgreSQL {to} deprecates MD5 passwords (roles that have one: {detail}, for example {object})"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "They still work. Set each password again while password_encryption is "
+                                           "scram-sha-256; the clients must support SCRAM.")},
+    {"subscription-privileges", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "the owner of subscription {object} of database {database} is not allowed "
+                                           "to apply all changes to table {detail}, which PostgreSQL {to} checks"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Grant the owner SELECT, INSERT, UPDATE, DELETE and TRUNCATE on the "
+                                           "subscribed tables. With row-level security, it also needs BYPASSRLS.")},
+    {"subscription-owner", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "the owner of subscription {object} of database {database} cannot SET ROLE "
+                                           "to the table owner {detail}, which PostgreSQL {to} requires by default"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Grant the role {detail} to the owner of the subscription.")},
+    {"subscription-password", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "subscription {object} of database {database} has no password in its connection string, which "
+                       "PostgreSQL {to} requires if the owner is not a superuser"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Add the password with ALTER SUBSCRIPTION … CONNECTION, or make a superuser the owner.")},
+    {"unlogged-partitioned", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "partitioned table {object} of database {database} is unlogged, which PostgreSQL {to} does not allow"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "In the scripts that create or alter it, use UNLOGGED only for the "
+                                           "partitions. Existing partitions are not affected.")},
+    {"text-search-index", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "database {database} does not use the libc locale provider, so its full text search and pg_trgm "
+                       "indexes can miss rows in PostgreSQL {to} (indexes: {detail}, for example {object})"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, recompute stored tsvector columns, and run REINDEX "
+                                           "INDEX CONCURRENTLY for each of these indexes.")},
+    {"inheritance", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "in PostgreSQL {to}, VACUUM and ANALYZE of a table also process its inheritance children "
+                       "(parent tables in database {database}: {detail}, for example {object})"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "After the upgrade, write ONLY before the table name in jobs that must process only the parent.")},
+    {"time-zone", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "PostgreSQL {to} reads {object} in timestamp input as the abbreviation of "
+                                           "time zone {detail}, but PostgreSQL {from} uses another offset for it"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "If applications send timestamps with {object}, change them to send a "
+                                           "numeric offset or the full name of the time zone.")},
     {"extension-update", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "updating the extensions failed in the rehearsal: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
