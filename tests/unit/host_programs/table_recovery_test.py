@@ -3,6 +3,8 @@
 import pytest
 
 SALARIES = "CREATE TABLE salaries (id serial PRIMARY KEY, name text, amount int); INSERT INTO salaries (amount) SELECT generate_series(1, 1000);"
+ORDERS = """CREATE TABLE orders (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE early PARTITION OF orders FOR VALUES IN (1, 2);
+    CREATE TABLE late PARTITION OF orders DEFAULT; INSERT INTO orders VALUES (1), (2), (3);"""
 
 
 def test_default_privileges_do_not_reach_the_recovered_table(member):
@@ -73,6 +75,61 @@ def test_the_result_lists_what_was_dropped_with_the_table(member):
     member.sql("".join(missing.values()))
     assert member.dump("--table=top") == view
     assert member.sql("SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 'earner' AND conparentid = 0") == key
+
+
+def test_a_foreign_key_to_the_parent_of_a_partition_is_listed(member):
+    member.sql(ORDERS + "CREATE TABLE items (id int CONSTRAINT ordered REFERENCES orders)")
+    member.back_up()
+    member.sql("DROP TABLE early CASCADE")
+    assert member.recover("early", "early").report["missing"] == [{
+        "object": "table constraint ordered on public.items",
+        "statement": "ALTER TABLE public.items ADD CONSTRAINT ordered FOREIGN KEY (id) REFERENCES public.orders(id);"}]
+
+
+def test_a_partition_with_referenced_rows_is_recovered(member):
+    member.sql(ORDERS + """CREATE TABLE items (id int REFERENCES orders); INSERT INTO items VALUES (1);
+        ALTER TABLE orders ADD replaces int CONSTRAINT replaced REFERENCES orders; UPDATE orders SET replaces = 1""")
+    member.back_up()
+    result = member.recover("early", "early_old")
+    assert (result.detail, result.report.get("rows"), result.report.get("omitted")) == ("", 2, ["replaced"])
+
+
+@pytest.mark.parametrize("name", ["early", "early_old"])
+def test_a_trigger_of_the_parent_is_listed(member, name):
+    member.sql(ORDERS + "CREATE TRIGGER quiet BEFORE UPDATE ON orders FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()")
+    member.back_up()
+    member.sql("DROP TABLE early")
+    assert member.recover("early", name).report.get("omitted") == ["quiet"]
+
+
+def test_a_constraint_trigger_on_another_table_is_listed(member):
+    member.sql(SALARIES + """CREATE TABLE bonuses (id int);
+        CREATE CONSTRAINT TRIGGER earned AFTER UPDATE ON bonuses FROM salaries FOR EACH ROW EXECUTE FUNCTION suppress_redundant_updates_trigger()""")
+    member.back_up()
+    member.sql("DROP TABLE salaries")
+    assert [each["object"] for each in member.recover("salaries", "salaries").report["missing"]] == ["trigger earned on public.bonuses"]
+
+
+def test_a_foreign_key_keeps_its_comment(member):
+    member.sql(SALARIES + "CREATE TABLE bonuses (id int CONSTRAINT earner REFERENCES salaries); COMMENT ON CONSTRAINT earner ON bonuses IS 'it''s 5%'")
+    original = member.dump()
+    member.back_up()
+    member.sql("DROP TABLE bonuses")
+    assert not member.recover("bonuses", "bonuses").error
+    assert member.dump() == original
+
+
+def test_an_unlogged_partition_of_a_database_is_listed(member):
+    member.sql(ORDERS + "ALTER TABLE late SET UNLOGGED")
+    member.back_up()
+    assert member.recover("", "recovered").report["unlogged"] == ["public.late"]
+
+
+def test_a_database_that_cannot_be_analyzed_is_recovered(member):
+    member.sql(SALARIES + "CREATE STATISTICS share ON (1 / (amount - 1)) FROM salaries")
+    member.back_up()
+    assert member.recover("", "recovered").detail == ""
+    assert member.sql("SELECT count(*) FROM salaries", "recovered") == "1000"
 
 
 def test_many_dependents_fit_into_the_result(member):

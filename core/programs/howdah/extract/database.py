@@ -1,5 +1,6 @@
 """Recovers one database. It is loaded under an interim name, and gets its new name when it is complete."""
 
+import contextlib
 import time
 from typing import Any, Dict
 
@@ -15,9 +16,9 @@ class RecoveredDatabase:
     def __init__(self, source: Connection) -> None:
         self.source = source
         tables = source.rows(
-            "SELECT c.oid::regclass::text AS name, relpersistence FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
+            "SELECT c.oid::regclass::text AS name, relpersistence, NOT EXISTS (SELECT FROM pg_inherits WHERE inhrelid = c.oid) AS is_root "
+            "FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace "
             "WHERE relkind IN ('r', 'p') AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
-            "AND NOT EXISTS (SELECT FROM pg_inherits WHERE inhrelid = c.oid) "
             "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e') ORDER BY 1")
         # ONLY keeps the count away from foreign partitions. The chunks of a hypertable may be compressed, so they are read through it.
         counted = source.column(
@@ -27,7 +28,7 @@ class RecoveredDatabase:
             "WHERE relkind = 'r' AND relpersistence <> 't' AND nspname !~ '^(pg_|information_schema$|_timescaledb_)' "
             "AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = c.oid AND deptype = 'e')")
         self.report: Dict[str, Any] = {
-            "tables": len(tables), "rows": source.count_rows(counted),
+            "tables": sum(table["is_root"] for table in tables), "rows": source.count_rows(counted),
             "unlogged": [table["name"] for table in tables if table["relpersistence"] == "u"],
             "subscriptions": source.column("SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid "
                                            "WHERE datname = current_database() ORDER BY 1")}
@@ -53,7 +54,8 @@ class RecoveredDatabase:
             transfer(Connection(self.source.socket, INTERIM_DATABASE), ["--create"], live, ["--create"])
             loaded = Connection(live.socket, INTERIM_DATABASE)
             loaded.execute("".join("SELECT %s.timescaledb_post_restore();" % schema for schema in timescaledb))
-            loaded.execute("ANALYZE")
+            with contextlib.suppress(Stop):  # the database is complete without statistics
+                loaded.execute("ANALYZE")
             self.give_new_name(live)
         finally:
             psql(live.socket, discard)

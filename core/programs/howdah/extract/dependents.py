@@ -7,12 +7,15 @@ from howdah.extract.transfer import Connection, sql_string
 
 LONGEST_RESULT = 30000  # bytes; Howdah keeps the last 64 KiB of the output
 
-# An object is a part of the one on which it depends automatically or internally. A view depends on a table through its rule.
+# An object is a part of the one on which it depends automatically or internally. Publication memberships, and constraint triggers
+# that name the table in FROM, are exceptions. A view is dropped with its rule, and a foreign key with its part for a referenced partition.
 DEPENDENTS_SQL = """
 WITH RECURSIVE edges AS (
-    SELECT classid, objid, objsubid, refclassid, refobjid, refobjsubid, deptype IN ('a', 'i', 'P', 'S') AND classid <> 'pg_publication_rel'::regclass AS is_part
+    SELECT classid, objid, objsubid, refclassid, refobjid, refobjsubid, deptype IN ('a', 'i', 'P', 'S') AND classid <> 'pg_publication_rel'::regclass
+        AND (classid, objid, refobjid) NOT IN (SELECT tableoid, oid, tgconstrrelid FROM pg_trigger WHERE NOT tgisinternal AND tgconstrrelid NOT IN (0, tgrelid)) AS is_part
     FROM pg_depend WHERE objid >= 16384
-    UNION ALL SELECT refclassid, refobjid, 0, classid, objid, 0, false FROM pg_depend WHERE classid = 'pg_rewrite'::regclass AND deptype = 'i' AND objid >= 16384
+    UNION ALL SELECT refclassid, refobjid, 0, classid, objid, 0, false FROM pg_depend
+    WHERE (classid = 'pg_rewrite'::regclass OR classid = 'pg_constraint'::regclass AND refclassid = classid) AND deptype = 'i' AND objid >= 16384
 ), dropped(classid, objid, objsubid, is_part) AS (
     SELECT 'pg_class'::regclass::oid, oid, 0, true FROM pg_class WHERE oid {family}
     UNION SELECT e.classid, e.objid, e.objsubid, e.is_part

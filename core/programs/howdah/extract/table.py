@@ -91,6 +91,11 @@ class RecoveredTable:
         """Attaching it to the running cluster's parent would lock that table and change its rows."""
         links = "FROM pg_inherits JOIN pg_class c ON c.oid = inhrelid WHERE inhrelid %s AND inhparent NOT %s" % (self.family, self.family)
         self.report["parents"] = self.source.column("SELECT DISTINCT inhparent::regclass::text " + links)
+        # A partition loses the triggers of its parent, and cannot be detached while a foreign key to the parent references its rows.
+        self.report["omitted"] = self.source.column(
+            "SELECT quote_ident(t.tgname) FROM pg_trigger t JOIN pg_trigger parent ON parent.oid = t.tgparentid "
+            "WHERE NOT parent.tgisinternal AND t.tgrelid %s AND parent.tgrelid NOT %s ORDER BY 1" % (self.family, self.family))
+        self.drop_foreign_keys("confrelid IN (SELECT pg_partition_ancestors(%d::oid)) AND confrelid NOT %s" % (self.oid, self.family))
         self.run_generated("SELECT format(CASE WHEN relispartition THEN 'ALTER TABLE %1$s DETACH PARTITION %2$s' ELSE 'ALTER TABLE %2$s NO INHERIT %1$s' END, "
                            "inhparent::regclass, inhrelid::regclass) " + links)
 
@@ -126,33 +131,39 @@ class RecoveredTable:
                 names[each["oid"]] = unused_name(each["nspname"], name, used)
         self.rename_objects(names)
 
-    def remove_foreign_keys(self) -> List[Dict[str, Any]]:
-        """Within the load's transaction, they would block writes to the tables that they reference."""
-        keys = self.source.rows("SELECT conrelid::regclass::text AS relation, quote_ident(conname) AS name, pg_get_constraintdef(oid) AS definition, "
-                                "convalidated FROM pg_constraint WHERE contype = 'f' AND conparentid = 0 AND conrelid %s AND confrelid NOT %s ORDER BY oid"
-                                % (self.family, self.family))
-        self.source.execute("".join("ALTER TABLE %(relation)s DROP CONSTRAINT %(name)s;\n" % key for key in keys))
-        return keys
+    def foreign_keys(self) -> List[Dict[str, Any]]:
+        """Those to other tables, including the ones that a partition has from its former parent."""
+        return self.source.rows(
+            "SELECT conrelid::int8, quote_ident(conname) AS name, pg_get_constraintdef(oid) AS definition, convalidated, "
+            "obj_description(oid, 'pg_constraint') AS comment FROM pg_constraint k WHERE contype = 'f' AND conrelid {0} AND confrelid NOT {0} "
+            "AND NOT EXISTS (SELECT FROM pg_constraint WHERE oid = k.conparentid AND conrelid {0}) ORDER BY oid".format(self.family))
+
+    def drop_foreign_keys(self, condition: str) -> None:
+        self.run_generated("SELECT format('ALTER TABLE %s DROP CONSTRAINT %I', conrelid::regclass, conname) FROM pg_constraint "
+                           "WHERE contype = 'f' AND conparentid = 0 AND " + condition)
 
     def remove_triggers(self) -> None:
         """A second table must not write to the application's other tables."""
         found = "FROM (SELECT 'TRIGGER', tgname, tgrelid FROM pg_trigger WHERE NOT tgisinternal AND tgparentid = 0 UNION ALL " \
                 "SELECT 'RULE', rulename, ev_class FROM pg_rewrite) t(kind, name, relation) WHERE relation " + self.family
-        self.report["omitted"] = self.source.column("SELECT DISTINCT quote_ident(name) " + found + " ORDER BY 1")
+        self.report["omitted"] += self.source.column("SELECT DISTINCT quote_ident(name) " + found + " ORDER BY 1")
         self.run_generated("SELECT format('DROP %s %I ON %s', kind, name, relation::regclass) " + found)
 
     def add_foreign_keys(self, target: Connection, keys: List[Dict[str, Any]]) -> None:
         """NOT VALID needs only a brief lock, and validation blocks no writes. The table stays if either fails."""
         for key in keys:
-            statements = ["ALTER TABLE %(relation)s ADD CONSTRAINT %(name)s %(definition)s" % key]
+            key["relation"] = self.source.column("SELECT %(conrelid)d::oid::regclass::text" % key)[0]
+            add = "ALTER TABLE %(relation)s ADD CONSTRAINT %(name)s %(definition)s" % key
+            comment = "; COMMENT ON CONSTRAINT %(name)s ON %(relation)s IS " % key + sql_string(key["comment"]) if key["comment"] else ""
+            statements = [add + comment]
             if key["convalidated"]:
-                statements = [statements[0] + " NOT VALID", "ALTER TABLE %(relation)s VALIDATE CONSTRAINT %(name)s" % key]
+                statements = [add + " NOT VALID" + comment, "ALTER TABLE %(relation)s VALIDATE CONSTRAINT %(name)s" % key]
             for step, statement in enumerate(statements):
                 try:
                     target.execute("SET lock_timeout = '%s'; %s" % ("10min" if step else "3s", statement))
                 except Stop as stop:
                     # A partitioned table rejects NOT VALID before PostgreSQL 18.
-                    by_hand = statement[:-len(" NOT VALID")] if step == 0 and key["convalidated"] else statement
+                    by_hand = statement if step else add + comment
                     self.report.setdefault("pending", []).append({"statement": by_hand, "error": stop.args[1]})
                     break
 
@@ -181,10 +192,12 @@ class RecoveredTable:
         target = Connection(live.socket, EXTRACT.database)
         require_load_space(live, self.source.sizes(self.family))
         self.report["missing"] = missing_dependents(self.source, self.family, target)
+        keys = self.foreign_keys()
         self.detach()
         self.rename(names_in_use(target))
         refuse_published(target, [each["nspname"] for each in self.named_objects() if each["kind"] == "TABLE"])
-        keys = self.remove_foreign_keys()
+        # Within the load's transaction, they would block writes to the tables that they reference.
+        self.drop_foreign_keys("conrelid %s AND confrelid NOT %s" % (self.family, self.family))
         if self.new != self.old:
             self.remove_triggers()
             self.report["omitted"] += [key["name"] for key in keys]
