@@ -45,6 +45,7 @@ std::vector<GuideGroup> guideGroups()
           "restore prod.howdah --to-xid 759 --exclusive --database app --table orders --as orders_old",
           "restore prod.howdah --to 2030-05-01T09:59:00+02:00 --database app --dump app.dump", "copies prod.howdah",
           "copies prod.howdah --open pg1:/data1/data_prod.before-restore-20300501-080000",
+          "restore prod.howdah --before-drop --database app --table orders", "release-slots prod.howdah cdc",
           "recover prod.howdah --dry-run"}},
         {"Recovery kit",
          {"save-kit prod.howdah prod.howdah-kit", "open-kit prod.howdah-kit prod.howdah",

@@ -16,7 +16,8 @@ std::vector<Requirement> requirementsOfAdopted(const FoundHost &primary, const F
                                           QStringLiteral("ssl_key_file")};
     std::vector<Requirement> requirements = requirementsFor(*primary.facts.member, host.server.standby);
     std::erase_if(requirements, [&](const Requirement &one) {
-        const bool isPackaged = one.kind == QLatin1String("library") || one.kind == QLatin1String("icu");
+        const bool isPackaged = one.kind == QLatin1String("library") || one.kind == QLatin1String("icu")
+                                || one.kind == QLatin1String("edition");
         return (isPackaged && !host.server.standby) || (project.security.tls && certificates.contains(one.setting));
     });
     return requirements;
@@ -64,6 +65,10 @@ Result<> compareMembers(const AdoptionWish &wish, const std::vector<FoundHost> &
         return {};
     for (const MemberDifference &one : compareWithLeader(primary->facts, primary->facts))
         adoption.notes << one.what + QLatin1Char(' ') + one.hint;
+    if (std::ranges::any_of(primary->facts.member->requirements, isCommunityLibrary))
+        adoption.notes << AdoptText::tr(
+            "The data requires TimescaleDB Community Edition, but the distribution and PGDG have only the "
+            "Apache 2 Edition. Before you deploy, set packages.source to custom, with Timescale's packages.");
     for (const FoundHost &host : hosts) {
         if (&host == &*primary || !wish.members.contains(host.address))
             continue;

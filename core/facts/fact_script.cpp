@@ -87,6 +87,9 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("etcd_port"), request.etcdClientPort);
     head += variable(QStringLiteral("postgres_port"), request.postgresPort);
     head += variable(QStringLiteral("password_roles"), sqlList(request.passwordsOf));
+    head += variable(QStringLiteral("wanted_databases"),
+                     request.databases ? QStringLiteral("datname IN (%1)").arg(sqlList(*request.databases))
+                                       : QStringLiteral("true"));
     head += variable(QStringLiteral("stanza"), request.stanza);
     head += variable(QStringLiteral("tls"), request.tlsDirectory);
     head += variable(QStringLiteral("live"), request.live ? 1 : 0);

@@ -5,6 +5,7 @@
 #include "core/facts/host/network_facts.h"
 #include "core/facts/live/live_facts.h"
 #include "core/facts/member/member_facts.h"
+#include "core/facts/observed.h"
 #include "core/facts/postgres/packaged_cluster.h"
 #include "core/facts/postgres/recovery_facts.h"
 #include "core/facts/postgres/setting_facts.h"
@@ -139,11 +140,12 @@ struct DataPart {
 struct DatabaseFact {
     QString name;
     QString owner;
-    QStringList extensions; ///< installed ones
+    /// The installed ones; unread unless FactRequest::databases includes this database.
+    Observed<QStringList> extensions = Observed<QStringList>::unread();
     QStringList outdated{}; ///< of those, which the host has in a newer version; asked for with `candidates`
 };
 
-/// What a local PostgreSQL answered over its socket; absent when none answers.
+/// What a local PostgreSQL answered over its socket; absent when none runs.
 struct PostgresFacts {
     bool inRecovery = false;
     QStringList roles;                   ///< without the built-in pg_… ones
@@ -216,7 +218,7 @@ struct HostFacts {
         backupInfo; ///< `pgbackrest info --output=json` of the stanza; absent when not configured or not reachable
     QString backupFault{};               ///< why it is absent although it was asked for
     std::optional<HealthFacts> health{}; ///< only from a primary, with FactRequest::health
-    std::optional<PostgresFacts> postgres;
+    Observed<PostgresFacts> postgres;
     /// GET /history: [[timeline, LSN, reason, time, new leader], …]; LSNs that do not fit into JSON's doubles are strings.
     std::optional<QJsonArray> patroniHistory;
     std::optional<EtcdFact> etcd;
@@ -302,6 +304,8 @@ struct FactRequest {
     QString proxyCluster{};      ///< with `proxies`: whose instance of HAProxy; "" = the package's
     /// With `live`: port → socket directory of each PgBouncer to query.
     QMap<int, QString> poolers{};
+    /// The databases whose extensions are read; absent = all. With a list, MemberFacts also skips the databases if there are many.
+    std::optional<QStringList> databases{};
     bool operator==(const FactRequest &) const = default;
 };
 

@@ -193,10 +193,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
         facts.recovering << text(directory);
     facts.etcdStore = parseEtcdStore(sections.body("etcd-store"));
     facts.patroniKeys = parsePatroniKeys(sections.body("etcd-keys"));
-    Result<std::optional<PostgresFacts>> postgres = parsePostgres(sections.body("postgres"));
-    if (!postgres)
-        return fail(postgres.error());
-    facts.postgres = std::move(*postgres);
+    facts.postgres = parsePostgres(sections.body("postgres"));
     return {};
 }
 

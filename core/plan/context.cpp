@@ -24,7 +24,8 @@ bool wasCutOffInBootstrap(const PlanContext &context, const HostFacts &facts)
 {
     const auto hasKeys = [](const HostFacts &host) { return host.patroniKeys.has_value(); };
     const auto isConfigured = [](const HostFacts &host) { return host.patroniKeys && host.patroniKeys->configured; };
-    return facts.postgres && facts.postgres->inRecovery && !facts.postgres->roles.contains(QStringLiteral("replicator"))
+    const PostgresFacts *server = facts.postgres.found();
+    return server != nullptr && server->inRecovery && !server->roles.contains(QStringLiteral("replicator"))
            && std::any_of(context.facts.begin(), context.facts.end(), hasKeys)
            && std::none_of(context.facts.begin(), context.facts.end(), isConfigured);
 }
@@ -85,7 +86,7 @@ bool mayBeIncomplete(const PlanContext &context, const Host &host)
         return false;
     if (wasCutOffInBootstrap(context, facts))
         return true;
-    if (facts.postgres || saysRunning(facts) || directory.kind != FileKind::Directory || directory.empty)
+    if (!facts.postgres.isAbsent() || saysRunning(facts) || directory.kind != FileKind::Directory || directory.empty)
         return false;
     const auto control = facts.control.constFind(data);
     if (control == facts.control.constEnd())

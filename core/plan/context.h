@@ -57,6 +57,7 @@ struct ClusterPaths {
     static constexpr auto pgbackrestHere = "/usr/local/lib/howdah/pgbackrest-here";
     static constexpr auto spareWal = "/usr/local/lib/howdah/spare-wal";
     static constexpr auto leadsHere = "/usr/local/lib/howdah/leads-here";
+    static constexpr auto maintenanceSession = "/usr/local/lib/howdah/maintenance-session";
     static constexpr auto copyLeader = "/usr/local/lib/howdah/copy-leader";
     static constexpr auto watchdog = "/dev/watchdog";
     static constexpr auto pc = "/usr/local/bin/pc";

@@ -147,6 +147,12 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
         kept.push_back(std::move(copy));
     }
     Plan plan{inReadingOrder(std::move(kept)), blocked_};
+    for (const Error &error : postponed_) {
+        if (plan.steps.empty())
+            plan.blocked.push_back(error);
+        else
+            plan.steps.front().changes.front().notes.push_back({error.what, error.hint});
+    }
     for (Error &error : plan.blocked)
         error.evidence = redactor.redact(error.evidence);
     return plan;

@@ -42,6 +42,8 @@ class PlanBuilder {
 public:
     void add(StepBuilder step);
     void refuse(Error error) { blocked_.push_back(std::move(error)); }
+    /// For what was left out because a fact is unread. Other steps may repair the cause, so this is a refusal only if there are none.
+    void postpone(Error error) { postponed_.push_back(std::move(error)); }
     /// Of the steps that were added so far, including empty ones.
     [[nodiscard]] QStringList stepIds() const;
     /// Drops empty steps, puts needs before their users (else in the order added), and redacts every diff.
@@ -49,6 +51,7 @@ public:
 
 private:
     std::vector<Step> steps_;
+    std::vector<Error> postponed_;
     std::vector<Error> blocked_;
 };
 

@@ -174,7 +174,7 @@ void askForBackups(const Project &project, FactRequest &request)
     if (project.backup.type != RepositoryType::None) {
         request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestHere)
                       << QLatin1String(ClusterPaths::spareWal) << QLatin1String(ClusterPaths::leadsHere)
-                      << paths.backupLogRotation();
+                      << QLatin1String(ClusterPaths::maintenanceSession) << paths.backupLogRotation();
         for (const Repository &repository : {repositoryOf(project, 1), repositoryOf(project, 2)}) {
             request.files << repositoryFilePaths(repository)
                           << ClusterPaths::unitFile(repository.service(project.cluster));
@@ -247,6 +247,11 @@ FactRequest factRequest(const Project &project, const Host &host)
         request.restPort = project.patroni.restPort;
         request.postgresPort = project.postgres.port;
         request.settings = true;
+        request.databases.emplace();
+        for (const Database &database : project.postgres.databases) {
+            if (!database.extensions.isEmpty())
+                *request.databases << database.name;
+        }
         for (const PasswordRole &account : passwordRoles(project))
             request.passwordsOf << account.role;
         request.binDir = project.packages.repository.binDir;

@@ -4,6 +4,7 @@
 # What the plan switches on or off is taken for done. "No" is also the answer about a repository's key, so that lists go unverified here; what is
 # installed later does not.
 . core/plan/recipes/packages/developer_repository.sh
+. core/resource/scripts/renamed_package.sh
 libraries=$1
 shift
 directory=$(mktemp -d -p /run howdah-check.XXXXXX)
@@ -12,5 +13,13 @@ cat >"$directory/howdah.repo"
 export LC_ALL=C.UTF-8
 [ -z "$libraries" ] || libraries=$(developer_repository)
 [ -z "$libraries" ] || set -- "--setopt=$libraries.enabled=1" "$@"
-dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
-    --setopt="reposdir=/etc/yum.repos.d,$directory" "$@" 2>&1 || :
+resolve() {
+    dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
+        --setopt="reposdir=/etc/yum.repos.d,$directory" "$@" 2>&1 || :
+}
+output=$(resolve "$@") asked=$*
+for word; do
+    shift
+    set -- "$@" "$(current_package_name "$output" "$word")"
+done
+if [ "$*" = "$asked" ]; then printf '%s\n' "$output"; else resolve "$@"; fi

@@ -39,7 +39,9 @@ void probeMember(const PlanContext &context, const Host &host, Transport &transp
         return !hasLocale(facts, project.postgres.locale) && hasLocale(generated, one.name);
     });
     const auto comesWithPackages = [&](const Requirement &one) {
-        return installsPackages && (one.kind == QLatin1String("library") || one.kind == QLatin1String("icu"));
+        return installsPackages
+               && (one.kind == QLatin1String("library") || one.kind == QLatin1String("icu")
+                   || one.kind == QLatin1String("edition"));
     };
     if (std::erase_if(requirements, comesWithPackages) > 0)
         items.notChecked(

@@ -1,8 +1,11 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/facts/host/upstream_version.h"
 #include "core/plan/package_folder.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
+#include "core/project/availability/pooler.h"
+#include "core/project/repositories.h"
 
 #include <algorithm>
 
@@ -96,13 +99,46 @@ void checkHost(const PreflightInput &input, const Host &host, const HostFacts &f
                           .arg(unknown.size() == 1 ? PreflightText::tr("it") : PreflightText::tr("them")));
 }
 
+/// Installed, or else offered by the distribution. A source that the deployment has yet to add is not known.
+bool isOlderThan(const QVersionNumber &fixed, Component component, const Platform &platform, const HostFacts &facts)
+{
+    const QString package = platform.packagesOf(component).value(0);
+    const QString offered =
+        platform.source == PackageSource::Distribution ? facts.candidates.value(package) : QString();
+    const QVersionNumber version = upstreamVersion(facts.installed.value(package, offered));
+    return !version.isNull() && version < fixed;
+}
+
+void checkKnownDefects(const Project &project, const Host &host, const HostFacts &facts, PreflightItems &items)
+{
+    const Result<Platform> platform = platformFor(project, facts.os);
+    if (!platform)
+        return;
+    const QString hint = PreflightText::tr("install a later version, for example with packages.source set to pgdg");
+    if (runsPooler(project, host) && project.pooler.mode == PoolMode::Transaction
+        && isOlderThan({1, 22, 1}, Component::PgBouncer, *platform, facts))
+        items.warning(host.name, "package-defect",
+                      PreflightText::tr("PgBouncer before 1.22.1 can keep a server connection after COPY, which "
+                                        "exhausts the pool and prevents a pause"),
+                      hint);
+    const bool usesSftp = std::ranges::any_of(repositoriesOf(project),
+                                              [](const Repository &one) { return one.type == RepositoryType::Sftp; });
+    if (host.has(Role::Postgres) && usesSftp && isOlderThan({2, 59}, Component::PgBackRest, *platform, facts))
+        items.warning(host.name, "package-defect",
+                      PreflightText::tr(
+                          "with pgBackRest before 2.59, a long backup fails if the SFTP server closes an idle session"),
+                      hint);
+}
+
 } // namespace
 
 void fact_check::packages(const PreflightInput &input, PreflightItems &items)
 {
     for (const Host &host : input.project.hosts) {
-        if (const auto facts = input.facts.constFind(host.name); facts != input.facts.constEnd())
+        if (const auto facts = input.facts.constFind(host.name); facts != input.facts.constEnd()) {
             checkHost(input, host, *facts, items);
+            checkKnownDefects(input.project, host, *facts, items);
+        }
     }
 }
 

@@ -48,12 +48,12 @@ void tellOwnPasswords(const PreflightInput &input, const Plan &wanted, Preflight
     const bool areSet = std::any_of(wanted.steps.begin(), wanted.steps.end(),
                                     [](const Step &step) { return step.id.endsWith(QLatin1String("/passwords")); });
     const auto server = std::find_if(input.facts.begin(), input.facts.end(),
-                                     [](const HostFacts &facts) { return facts.postgres.has_value(); });
+                                     [](const HostFacts &facts) { return facts.postgres.found() != nullptr; });
     if (areSet || server == input.facts.end())
         return;
     for (const QString &owner : databaseOwners(input.project)) {
         const QString name = secret_name::databaseOwner(owner);
-        const Secret stored = server->postgres->passwords.value(owner);
+        const Secret stored = server->postgres.found()->passwords.value(owner);
         const Secret password = input.inputs.secrets.value(name);
         if (!stored.isEmpty() && !password.isEmpty() && !opensRole(password, owner, stored))
             items.warning({}, "password",

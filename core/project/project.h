@@ -254,12 +254,13 @@ struct RepositorySettings {
     bool operator==(const RepositorySettings &) const = default;
 };
 
-enum class TargetKind { Latest, Time, Lsn, Xid, Name, Backup };
+enum class TargetKind { Latest, Time, Lsn, Xid, Name, Backup, BeforeDrop };
 
 /// Where a restore stops replaying WAL.
 struct RecoveryTarget {
     TargetKind kind = TargetKind::Latest;
     /// "2026-11-22T01:00:00.000Z", "0/5000148", a transaction ID, the name of a restore point, or the label of a backup.
+    /// For BeforeDrop, a JSON array of the table's database, schema and name.
     QString value{};
     bool exclusive = false; ///< of an LSN or a transaction ID: stop just before it
     bool operator==(const RecoveryTarget &) const = default;

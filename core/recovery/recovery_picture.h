@@ -62,9 +62,10 @@ struct RecoveryPicture {
     QStringList unknown{};   ///< members that could not be read: one may be newer
     EtcdPicture etcd{};
     std::vector<RecoveryStep> steps{};
-    RestoreOrder restore{};       ///< of RecoveryVerdict::Restore
-    OperationForecast forecast{}; ///< what carrying it out means, and what is to be typed for it
-    RestoreCost cost{};           ///< of a restore
+    RestoreOrder restore{};              ///< of RecoveryVerdict::Restore
+    OperationForecast forecast{};        ///< what carrying it out means, and what is to be typed for it
+    RestoreCost cost{};                  ///< of a restore
+    std::vector<LogicalSlot> withheld{}; ///< by RecoveryAct::WithholdSlots
 };
 
 /// Pure.

@@ -19,8 +19,9 @@ enum class RecoveryAct {
     AwaitLeader,
     AwaitMember,
     // Of a restore alone.
-    ArchiveWal,     ///< what the leader has written until now, so that the log goes beyond the moment
-    RestoreCopy,    ///< beside the data, which nobody touches
+    ArchiveWal,  ///< what the leader has written until now, so that the log goes beyond the moment
+    RestoreCopy, ///< beside the data, which nobody touches
+    WithholdSlots,
     PutDataAside,   ///< renames it
     ForgetPosition, ///< Patroni's, in etcd: nobody would lead who is behind it; names no host
     TakeCopy,       ///< renames it to the data's place

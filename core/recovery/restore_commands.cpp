@@ -144,13 +144,14 @@ Command fullBackup(const Project &project)
 {
     if (project.backup.second.type != RepositoryType::None)
         return Command::script(hostScript("back_up_new_timeline.sh"),
-                               {project.cluster, damagedBackupFile(project), QStringLiteral("full")})
+                               {project.cluster, QString::number(project.postgres.port), damagedBackupFile(project),
+                                QStringLiteral("full")})
             .as(QStringLiteral("postgres"))
             .detached(QStringLiteral("restore-backup"))
             .within(48h)
             .shownAs(QStringLiteral("pgbackrest --stanza=%1 --repo={1,2} --type=full --no-expire-auto backup")
                          .arg(project.cluster));
-    return pgbackrestCall(project.cluster,
+    return pgbackrestCall(project.cluster, project.postgres.port,
                           {QStringLiteral("--type=full"), QStringLiteral("--no-expire-auto"), QStringLiteral("backup")})
         .detached(QStringLiteral("restore-backup"))
         .within(48h);
@@ -158,7 +159,8 @@ Command fullBackup(const Project &project)
 
 Command backUpNewTimeline(const Project &project)
 {
-    return Command::script(hostScript("back_up_new_timeline.sh"), {project.cluster, damagedBackupFile(project)})
+    return Command::script(hostScript("back_up_new_timeline.sh"),
+                           {project.cluster, QString::number(project.postgres.port), damagedBackupFile(project)})
         .as(QStringLiteral("postgres"))
         .detached(QStringLiteral("restore-backup"))
         .within(48h)

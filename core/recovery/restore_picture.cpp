@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/cluster/operation/copy_estimate.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/plan/context.h"
@@ -72,7 +73,7 @@ std::optional<qint64> Restoring::roomOn(const QString &member) const
 
 RestoreMembers Restoring::members() const
 {
-    RestoreMembers members{status_.leader, {}, {}};
+    RestoreMembers members{status_.leader, {}, {}, !status_.logical.declared.empty()};
     for (const MemberStatus &member : status_.members) {
         members.data.insert(member.name, dataOf(member.name));
         if (member.name != order_.on && member.name != status_.leader)
@@ -239,8 +240,11 @@ RecoveryPicture Restoring::picture()
     picture.steps = restoreSteps(order_, members());
     forecast.effects = target_.effects + effects();
     forecast.danger = order_.onlyCopy ? 1 : 3;
-    if (!order_.onlyCopy)
+    if (!order_.onlyCopy) {
+        forecast.effects += logicalEffectsOfRestore(status_.logical);
         forecast.peril = {project_.cluster, losses()};
+        picture.withheld = status_.logical.declared;
+    }
     return picture;
 }
 

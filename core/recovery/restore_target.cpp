@@ -141,6 +141,10 @@ QString whatTargetIncludes(const RecoveryTarget &target)
                                 : Words::tr("The transaction is included, as are those that committed before it.");
     case TargetKind::Name: return Words::tr("If several restore points have this name, the newest is used.");
     case TargetKind::Backup: return Words::tr("Only the WAL that makes this backup consistent is replayed.");
+    case TargetKind::BeforeDrop:
+        return Words::tr("The WAL archive is searched for the last transaction that dropped or truncated the table, "
+                         "and the result shows its time. "
+                         "The search replays WAL too, so this takes about twice as long as with a known target.");
     case TargetKind::Latest: break;
     }
     return Words::tr("All archived WAL is replayed. Changes made while the restore runs may not be included.");

@@ -94,6 +94,16 @@ Command Command::shownAs(QString text) const
     return copy;
 }
 
+Command Command::startedBy(QString script, const QStringList &args) const
+{
+    Command copy = *this;
+    copy.started_ = shellWords();
+    copy.argv_ = args + argv();
+    copy.isScript_ = true;
+    copy.script_ = std::move(script);
+    return copy;
+}
+
 QStringList Command::argv() const
 {
     if (!isScript_)
@@ -115,6 +125,8 @@ QString Command::display() const
 {
     if (!label_.isEmpty())
         return label_;
+    if (!started_.isEmpty())
+        return started_ + shownInput();
     return (isScript_ ? script_.trimmed() : shellWords()) + shownInput();
 }
 

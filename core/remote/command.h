@@ -47,6 +47,8 @@ public:
     [[nodiscard]] Command direct() const;               ///< CommandMode::Direct: for whoever carries another mode out
     [[nodiscard]] Command shownAs(
         QString text) const; ///< what people read instead of a long script (the script itself stays in argv())
+    /// Passes this program and its arguments to a script, after `args`. It is still displayed as before, with its input.
+    [[nodiscard]] Command startedBy(QString script, const QStringList &args) const;
 
     [[nodiscard]] const QString &user() const { return user_; }
     [[nodiscard]] CommandMode mode() const { return mode_; }
@@ -86,6 +88,7 @@ private:
     CommandMode mode_ = CommandMode::Direct;
     QString unit_;
     QString label_;
+    QString started_; ///< see startedBy()
 };
 
 /// What a command left behind. A status other than 0 is no error here: the caller knows what it means.

@@ -46,6 +46,9 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
     if (json.isEmpty())
         return std::nullopt;
     const auto list = [&](const char *key) { return json[QLatin1String(key)].toVariant().toStringList(); };
+    std::vector<TableDrop> drops;
+    for (const QJsonValue drop : json[u"drops"].toArray())
+        drops.push_back({drop[u"command"].toString(), drop[u"time"].toString(), drop[u"xid"].toString()});
     return RestoreReport{json[QLatin1String("backup")].toString(),
                          json[QLatin1String("timeline")].toInt(),
                          json[QLatin1String("last_commit")].toString(),
@@ -54,7 +57,18 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
                          list("subscriptions"),
                          json[QLatin1String("target_lsn")].toString(),
                          json[QLatin1String("repository")].toInt(1),
-                         json[QLatin1String("archive_end")].toString()};
+                         json[QLatin1String("archive_end")].toString(),
+                         drops};
+}
+
+std::optional<RestoreReport> restoreReportIn(const QByteArray &output)
+{
+    const QStringList lines = QString::fromUtf8(output).split(QLatin1Char('\n'));
+    for (auto line = lines.crbegin(); line != lines.crend(); ++line) {
+        if (std::optional<RestoreReport> report = parseRestoreReport(*line))
+            return report;
+    }
+    return std::nullopt;
 }
 
 QJsonObject toJson(const RestoreReport &report)

@@ -4,8 +4,16 @@
 #include <QStringList>
 
 #include <optional>
+#include <vector>
 
 namespace howdah {
+
+/// A transaction that dropped or truncated a table.
+struct TableDrop {
+    QString command; ///< "DROP" or "TRUNCATE"
+    QString time;    ///< of its commit; ISO 8601, UTC
+    QString xid;
+};
 
 /// What a restore has reached, as the program howdah.restore.main reports it.
 struct RestoreReport {
@@ -18,12 +26,17 @@ struct RestoreReport {
     QString targetLsn{};       ///< where an LSN, a transaction or a restore point was found
     int repository = 1;        ///< the only one that was read
     QString archiveEnd{};      ///< its last WAL segment along the timeline
+    /// Of TargetKind::BeforeDrop, newest first. The first is the target; the others are since the same backup.
+    std::vector<TableDrop> drops{};
 
     [[nodiscard]] QStringList sentences() const;
 };
 
 /// Absent for any other line of output.
 [[nodiscard]] std::optional<RestoreReport> parseRestoreReport(const QString &line);
+
+/// The last one in the output.
+[[nodiscard]] std::optional<RestoreReport> restoreReportIn(const QByteArray &output);
 
 [[nodiscard]] QJsonObject toJson(const RestoreReport &report);
 

@@ -342,6 +342,13 @@
     </message>
 </context>
 <context>
+    <name>PlanText</name>
+    <message>
+        <source>patronictl edit-config (moves the logical slots from slots to withheld_slots)</source>
+        <translation>patronictl edit-config (verschiebt die logischen Slots von slots nach withheld_slots)</translation>
+    </message>
+</context>
+<context>
     <name>QObject</name>
     <message>
         <source>About Howdah</source>
@@ -1250,6 +1257,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Howdah no longer manages the server</source>
         <translation>Howdah verwaltet den Server nicht mehr</translation>
+    </message>
+    <message>
+        <source>The data requires TimescaleDB Community Edition, but the distribution and PGDG have only the Apache 2 Edition. Before you deploy, set packages.source to custom, with Timescale&apos;s packages.</source>
+        <translation>Die Daten erfordern die TimescaleDB Community Edition, aber die Distribution und PGDG haben nur die Apache 2 Edition. Setzen Sie packages.source vor dem Bereitstellen auf custom, mit den Paketen von Timescale.</translation>
     </message>
 </context>
 <context>
@@ -2781,6 +2792,86 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Check that these consumers have reconnected, and that they confirm the changes that they receive.</source>
         <translation>Prüfen Sie, ob diese Konsumenten wieder verbunden sind und die empfangenen Änderungen bestätigen.</translation>
     </message>
+    <message>
+        <source>Backups: there is none since the major version has changed; earlier ones can be restored only as a copy.</source>
+        <translation>Sicherungen: Seit dem Wechsel der Hauptversion gibt es keine; frühere lassen sich nur als Kopie wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>a failover waits until the new leader has replayed the delayed WAL, and Patroni ignores restore_command</source>
+        <translation>ein Failover wartet, bis der neue Leader das verzögerte WAL eingespielt hat, und Patroni ignoriert restore_command</translation>
+    </message>
+    <message>
+        <source>Replication slot %1 of database %2 is withheld.</source>
+        <translation>Der Replikationsslot %1 der Datenbank %2 wird zurückgehalten.</translation>
+    </message>
+    <message>
+        <source>after a restore, upgrade or rollback, its consumer would have skipped rows without an error</source>
+        <translation>nach einer Wiederherstellung, einem Upgrade oder dessen Rücknahme hätte sein Konsument ohne Fehlermeldung Zeilen übersprungen</translation>
+    </message>
+    <message>
+        <source>Reset the consumer, and then run howdahctl release-slots PROJECT %1.</source>
+        <translation>Setzen Sie den Konsumenten zurück, und führen Sie dann howdahctl release-slots PROJEKT %1 aus.</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log on %1. Until the subscription runs, its publisher retains WAL.</source>
+        <translation>Prüfen Sie das PostgreSQL-Protokoll auf %1. Bis die Subskription läuft, hält ihr Publisher WAL zurück.</translation>
+    </message>
+    <message>
+        <source>Subscription %1 of database %2 can lose rows in a failover, without an error.</source>
+        <translation>Die Subskription %1 der Datenbank %2 kann bei einem Failover ohne Fehlermeldung Zeilen verlieren.</translation>
+    </message>
+    <message>
+        <source>it confirms changes to its publisher before a replica has them</source>
+        <translation>sie bestätigt ihrem Publisher Änderungen, bevor ein Replikat sie hat</translation>
+    </message>
+    <message>
+        <source>Run in that database: %1.</source>
+        <translation>Führen Sie in dieser Datenbank aus: %1.</translation>
+    </message>
+    <message>
+        <source>Set patroni.synchronous_mode to on and deploy, and run in that database: %1.</source>
+        <translation>Setzen Sie patroni.synchronous_mode auf on, stellen Sie bereit, und führen Sie in dieser Datenbank aus: %1.</translation>
+    </message>
+    <message>
+        <source>Subscription %1 of database %2 is not receiving changes.</source>
+        <translation>Die Subskription %1 der Datenbank %2 empfängt keine Änderungen.</translation>
+    </message>
+    <message>
+        <source>its worker cannot connect, or stops at a change that it cannot apply</source>
+        <translation>ihr Worker kann sich nicht verbinden oder hält an einer Änderung, die er nicht anwenden kann</translation>
+    </message>
+    <message>
+        <source>it is disabled, for example by an upgrade or by disable_on_error</source>
+        <translation>sie ist deaktiviert, zum Beispiel durch ein Upgrade oder durch disable_on_error</translation>
+    </message>
+    <message>
+        <source>Subscription %1 of database %2 cannot copy table %3.</source>
+        <translation>Die Subskription %1 der Datenbank %2 kann die Tabelle %3 nicht kopieren.</translation>
+    </message>
+    <message>
+        <source>its initial synchronization fails, for example at rows that the table already has</source>
+        <translation>ihre erste Synchronisierung schlägt fehl, zum Beispiel an Zeilen, die die Tabelle schon hat</translation>
+    </message>
+    <message>
+        <source>it exists on the leader, but does not move to a new one</source>
+        <translation>er existiert auf dem Leader, wechselt aber nicht zu einem neuen</translation>
+    </message>
+    <message>
+        <source>Run howdahctl release-slots PROJECT %1.</source>
+        <translation>Führen Sie howdahctl release-slots PROJEKT %1 aus.</translation>
+    </message>
+    <message>
+        <source>%1: its copy of replication slot %2 would not work after a promotion.</source>
+        <translation>%1: Seine Kopie des Replikationsslots %2 würde nach einer Beförderung nicht funktionieren.</translation>
+    </message>
+    <message>
+        <source>the slot needs WAL that this replica does not have</source>
+        <translation>der Slot braucht WAL, das dieses Replikat nicht hat</translation>
+    </message>
+    <message>
+        <source>Let the slot’s consumer catch up. Patroni then copies the slot again, which restarts the replica.</source>
+        <translation>Lassen Sie den Konsumenten des Slots aufholen. Patroni kopiert den Slot dann erneut und startet dazu das Replikat neu.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -3238,6 +3329,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>the member check of %1 reports a fault</source>
         <translation>die Mitgliedsprüfung von %1 meldet einen Fehler</translation>
+    </message>
+    <message>
+        <source>Could not read the extensions of database %1. Add them on the PostgreSQL page.</source>
+        <translation>Die Erweiterungen der Datenbank %1 konnten nicht gelesen werden. Ergänzen Sie sie auf der Seite PostgreSQL.</translation>
     </message>
 </context>
 <context>
@@ -4770,6 +4865,22 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Remove the cause, then run ANALYZE on them. If an index calls a function that does not find an object, run ALTER FUNCTION … SET search_path.</source>
         <translation>Beheben Sie die Ursache und führen Sie dann ANALYZE für sie aus. Ruft ein Index eine Funktion auf, die ein Objekt nicht findet, führen Sie ALTER FUNCTION … SET search_path aus.</translation>
     </message>
+    <message>
+        <source>no transaction since backup %1 has dropped or truncated %2</source>
+        <translation>keine Transaktion seit der Sicherung %1 hat %2 gelöscht oder geleert</translation>
+    </message>
+    <message>
+        <source>Check the database, the schema and the name that the table had when it was dropped. If its rows were deleted, or its database was dropped, choose a time as the recovery target.</source>
+        <translation>Prüfen Sie Datenbank, Schema und den Namen, den die Tabelle beim Löschen hatte. Wurden ihre Zeilen oder ihre Datenbank gelöscht, wählen Sie einen Zeitpunkt als Ziel.</translation>
+    </message>
+    <message>
+        <source>Choose a time as the recovery target, or use the other repository.</source>
+        <translation>Wählen Sie einen Zeitpunkt als Ziel, oder verwenden Sie das andere Repository.</translation>
+    </message>
+    <message>
+        <source>the search for the DROP or TRUNCATE cannot examine WAL segment %1: it is missing or damaged, or the catalogs cannot be read at one of its commits</source>
+        <translation>die Suche nach dem DROP oder TRUNCATE kann das WAL-Segment %1 nicht prüfen: Es fehlt oder ist beschädigt, oder die Kataloge sind bei einem seiner Commits nicht lesbar</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Events</name>
@@ -5118,6 +5229,30 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>could not check the libraries, locales, dictionaries and paths that the leader uses</source>
         <translation>die Bibliotheken, Locales, Wörterbücher und Pfade, die der Leader verwendet, konnten nicht geprüft werden</translation>
+    </message>
+    <message>
+        <source>%1 lacks TimescaleDB Community Edition (%2), so queries in %3 can return incomplete results.</source>
+        <translation>Auf %1 fehlt die TimescaleDB Community Edition (%2). Abfragen in %3 können deshalb unvollständige Ergebnisse liefern.</translation>
+    </message>
+    <message>
+        <source>On %1, install Timescale&apos;s own packages in the version that the database uses.</source>
+        <translation>Installieren Sie auf %1 die Pakete von Timescale in der Version, die die Datenbank verwendet.</translation>
+    </message>
+    <message>
+        <source>TimescaleDB editions differ: %1 has the %2 Edition, and the leader %3 the %4 Edition.</source>
+        <translation>Die Editionen von TimescaleDB unterscheiden sich: %1 hat die %2 Edition, der Leader %3 die %4 Edition.</translation>
+    </message>
+    <message>
+        <source>Install the same TimescaleDB packages on all members.</source>
+        <translation>Installieren Sie auf allen Mitgliedern dieselben TimescaleDB-Pakete.</translation>
+    </message>
+    <message>
+        <source>Database %1 was built with version %2 of collation %3, but %4 has version %5, so its indexes on text may return wrong results.</source>
+        <translation>Die Datenbank %1 wurde mit Version %2 der Sortierfolge %3 aufgebaut, aber %4 hat Version %5. Ihre Indexe auf Text können deshalb falsche Ergebnisse liefern.</translation>
+    </message>
+    <message>
+        <source>In that database, run: REINDEX DATABASE CONCURRENTLY %1; %2.</source>
+        <translation>Führen Sie in dieser Datenbank aus: REINDEX DATABASE CONCURRENTLY %1; %2.</translation>
     </message>
 </context>
 <context>
@@ -8332,6 +8467,110 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Mount or repair the disk. If it is lost, power off the host and remove it with --unreachable.</source>
         <translation>Hängen Sie den Datenträger ein oder reparieren Sie ihn. Ist er verloren, schalten Sie den Host aus und entfernen Sie ihn mit --unreachable.</translation>
     </message>
+    <message>
+        <source>This affects the subscribers of these publications: %1.</source>
+        <translation>Das betrifft die Subscriber dieser Publikationen: %1.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are withheld until you release them, so that their consumers stop instead of skipping rows: %1.</source>
+        <translation>Diese logischen Replikationsslots werden zurückgehalten, bis Sie sie freigeben, damit ihre Konsumenten anhalten, statt Zeilen zu überspringen: %1.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots move to the new leader: %1. Their consumers must reconnect, and may be sent recent changes again.</source>
+        <translation>Diese logischen Replikationsslots wechseln zum neuen Leader: %1. Ihre Konsumenten müssen sich neu verbinden und erhalten die letzten Änderungen vielleicht erneut.</translation>
+    </message>
+    <message>
+        <source>These subscriptions continue on the new leader: %1. Their publishers must accept connections from it.</source>
+        <translation>Diese Subskriptionen laufen auf dem neuen Leader weiter: %1. Ihre Publisher müssen Verbindungen von ihm annehmen.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are lost: %1. Resynchronize their consumers.</source>
+        <translation>Diese logischen Replikationsslots gehen verloren: %1. Synchronisieren Sie ihre Konsumenten neu.</translation>
+    </message>
+    <message>
+        <source>The consumers of these logical replication slots may have received commits that are lost, and can then skip new rows: %1. Compare their data, or resynchronize them.</source>
+        <translation>Die Konsumenten dieser logischen Replikationsslots haben vielleicht Commits erhalten, die verloren gehen, und können dann neue Zeilen überspringen: %1. Vergleichen Sie ihre Daten, oder synchronisieren Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>These subscriptions can lose rows, because their publishers do not send confirmed changes again: %1. Compare their tables with the publishers, or resynchronize them.</source>
+        <translation>Diese Subskriptionen können Zeilen verlieren, weil ihre Publisher bestätigte Änderungen nicht erneut senden: %1. Vergleichen Sie ihre Tabellen mit den Publishern, oder synchronisieren Sie sie neu.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are dropped: %1. Their consumers have changes that the cluster loses, and must be resynchronized.</source>
+        <translation>Diese logischen Replikationsslots werden gelöscht: %1. Ihre Konsumenten haben Änderungen, die der Cluster verliert, und müssen neu synchronisiert werden.</translation>
+    </message>
+    <message>
+        <source>These subscriptions will lack rows, because their publishers do not send confirmed changes again: %1. Afterwards, drop each one, truncate its tables, and create it again.</source>
+        <translation>Diesen Subskriptionen werden Zeilen fehlen, weil ihre Publisher bestätigte Änderungen nicht erneut senden: %1. Löschen Sie danach jede, leeren Sie ihre Tabellen, und legen Sie sie neu an.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots keep their position: %1.</source>
+        <translation>Diese logischen Replikationsslots behalten ihre Position: %1.</translation>
+    </message>
+    <message>
+        <source>The subscribers of these publications stay with the original database: %1.</source>
+        <translation>Die Subscriber dieser Publikationen bleiben bei der ursprünglichen Datenbank: %1.</translation>
+    </message>
+    <message>
+        <source>These subscriptions are not recovered: %1.</source>
+        <translation>Diese Subskriptionen werden nicht wiederhergestellt: %1.</translation>
+    </message>
+    <message>
+        <source>The recovered table is not added to these publications: %1. If one of them would include it anyway, the load is refused.</source>
+        <translation>Die wiederhergestellte Tabelle wird diesen Publikationen nicht hinzugefügt: %1. Würde eine sie dennoch enthalten, wird das Laden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>These subscriptions do not write to the recovered table: %1. If one should, truncate the table and run ALTER SUBSCRIPTION … REFRESH PUBLICATION.</source>
+        <translation>Diese Subskriptionen schreiben nicht in die wiederhergestellte Tabelle: %1. Soll eine das tun, leeren Sie die Tabelle und führen Sie ALTER SUBSCRIPTION … REFRESH PUBLICATION aus.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are withheld: %1. Reset their consumers, and then release the slots with howdahctl release-slots, or from the alert in Monitor.</source>
+        <translation>Diese logischen Replikationsslots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück, und geben Sie die Slots dann mit howdahctl release-slots oder über die Meldung im Monitor frei.</translation>
+    </message>
+    <message>
+        <source>Release the replication slots %1</source>
+        <translation>Die Replikationsslots %1 freigeben</translation>
+    </message>
+    <message>
+        <source>Patroni creates each slot at the current WAL position, unless it exists.</source>
+        <translation>Patroni legt jeden Slot an der aktuellen WAL-Position an, sofern er nicht existiert.</translation>
+    </message>
+    <message>
+        <source>A consumer that resumes from its old position skips rows without an error. Reset each consumer first: for a subscriber, drop the subscription and truncate its tables.</source>
+        <translation>Ein Konsument, der an seiner alten Position fortsetzt, überspringt Zeilen ohne Fehlermeldung. Setzen Sie zuerst jeden Konsumenten zurück: Löschen Sie bei einem Subscriber die Subskription und leeren Sie ihre Tabellen.</translation>
+    </message>
+    <message>
+        <source>run howdahctl recover</source>
+        <translation>führen Sie howdahctl recover aus</translation>
+    </message>
+    <message>
+        <source>replication slot %1 is not withheld</source>
+        <translation>der Replikationsslot %1 wird nicht zurückgehalten</translation>
+    </message>
+    <message>
+        <source>howdahctl status lists the withheld slots</source>
+        <translation>howdahctl status nennt die zurückgehaltenen Slots</translation>
+    </message>
+    <message>
+        <source>no replication slot is withheld</source>
+        <translation>kein Replikationsslot wird zurückgehalten</translation>
+    </message>
+    <message>
+        <source>Withhold the logical replication slots</source>
+        <translation>Die logischen Replikationsslots zurückhalten</translation>
+    </message>
+    <message>
+        <source>their consumers would skip new rows without an error</source>
+        <translation>ihre Konsumenten würden neue Zeilen ohne Fehlermeldung überspringen</translation>
+    </message>
+    <message>
+        <source>The WAL archive is searched for the last transaction that dropped or truncated the table, and the result shows its time. The search replays WAL too, so this takes about twice as long as with a known target.</source>
+        <translation>Im WAL-Archiv wird die letzte Transaktion gesucht, die die Tabelle gelöscht oder geleert hat; das Ergebnis zeigt ihre Zeit. Auch die Suche spielt WAL ein, daher dauert es etwa doppelt so lange wie mit bekanntem Ziel.</translation>
+    </message>
+    <message>
+        <source>%1 has no usable copy of these slots yet: %2. If it is promoted, their consumers must be resynchronized. To avoid that, let them catch up first.</source>
+        <translation>%1 hat noch keine brauchbare Kopie dieser Slots: %2. Wird es befördert, müssen ihre Konsumenten neu synchronisiert werden. Lassen Sie sie zuerst aufholen, um das zu vermeiden.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -10709,6 +10948,46 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <source>Set up the member check</source>
         <translation>Mitgliedsprüfung einrichten</translation>
     </message>
+    <message>
+        <source>disables all subscriptions in the clone, and copies none of the source&apos;s replication slots</source>
+        <translation>deaktiviert alle Subskriptionen im Klon und kopiert keinen Replikationsslot der Quelle</translation>
+    </message>
+    <message>
+        <source>the source and its subscribers are not affected; to subscribe from the clone, create a new subscription</source>
+        <translation>die Quelle und ihre Subscriber sind nicht betroffen; legen Sie für den Klon eine neue Subskription an</translation>
+    </message>
+    <message>
+        <source>Withhold the logical replication slots</source>
+        <translation>Die logischen Replikationsslots zurückhalten</translation>
+    </message>
+    <message>
+        <source>withholds these logical replication slots: %1</source>
+        <translation>hält diese logischen Replikationsslots zurück: %1</translation>
+    </message>
+    <message>
+        <source>reset their consumers, and then run howdahctl release-slots</source>
+        <translation>setzen Sie ihre Konsumenten zurück, und führen Sie dann howdahctl release-slots aus</translation>
+    </message>
+    <message>
+        <source>Check that the user postgres can connect on %1, then try again.</source>
+        <translation>Prüfen Sie, ob sich der Benutzer postgres auf %1 verbinden kann, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>could not read the roles, databases and tablespaces on %1: %2</source>
+        <translation>die Rollen, Datenbanken und Tablespaces auf %1 konnten nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>could not read the extensions of database %1 on %2</source>
+        <translation>die Erweiterungen der Datenbank %1 auf %2 konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>may promote a member that lacks a library; the databases were not compared</source>
+        <translation>kann ein Mitglied befördern, dem eine Bibliothek fehlt; die Datenbanken wurden nicht verglichen</translation>
+    </message>
+    <message>
+        <source>run howdahctl status first</source>
+        <translation>führen Sie zuerst howdahctl status aus</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -12312,6 +12591,18 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>metrics</source>
         <translation>Metriken</translation>
+    </message>
+    <message>
+        <source>install a later version, for example with packages.source set to pgdg</source>
+        <translation>installieren Sie eine neuere Version, zum Beispiel mit packages.source auf pgdg</translation>
+    </message>
+    <message>
+        <source>PgBouncer before 1.22.1 can keep a server connection after COPY, which exhausts the pool and prevents a pause</source>
+        <translation>PgBouncer vor 1.22.1 kann nach COPY eine Serververbindung behalten; das erschöpft den Pool und verhindert eine Pause</translation>
+    </message>
+    <message>
+        <source>with pgBackRest before 2.59, a long backup fails if the SFTP server closes an idle session</source>
+        <translation>mit pgBackRest vor 2.59 schlägt eine lange Sicherung fehl, wenn der SFTP-Server eine untätige Sitzung schließt</translation>
     </message>
 </context>
 <context>
@@ -14142,6 +14433,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>the end of backup %1</source>
         <translation>Ende der Sicherung %1</translation>
+    </message>
+    <message>
+        <source>the point just before the last DROP or TRUNCATE</source>
+        <translation>der Punkt direkt vor dem letzten DROP oder TRUNCATE</translation>
     </message>
 </context>
 <context>
@@ -16034,10 +16329,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Für diesen Switchover wird synchronous_node_count vorübergehend erhöht; Commits warten dann auf jedes Replikat.</translation>
     </message>
     <message>
-        <source>These logical replication slots do not move to the new leader, and may have to be recreated: %1.</source>
-        <translation>Diese logischen Replikationsslots wechseln nicht zum neuen Leader und müssen eventuell neu angelegt werden: %1.</translation>
-    </message>
-    <message>
         <source>check for a running backup, and that Patroni can be killed safely</source>
         <translation>prüfen, ob ein Backup läuft und ob Patroni gefahrlos hart beendet werden kann</translation>
     </message>
@@ -16462,10 +16753,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>den Fortschritt in %1 festhalten</translation>
     </message>
     <message>
-        <source>rsync --archive --delete --hard-links --size-only to %1</source>
-        <translation>rsync --archive --delete --hard-links --size-only an %1</translation>
-    </message>
-    <message>
         <source>rsync --daemon on port %1, until the leader has sent its files</source>
         <translation>rsync --daemon auf Port %1, bis der Leader seine Dateien gesendet hat</translation>
     </message>
@@ -16668,10 +16955,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>logical replication slot {object} of database {database} is not carried over from PostgreSQL {from}</source>
         <translation>der logische Replikationsslot {object} der Datenbank {database} wird aus PostgreSQL {from} nicht übernommen</translation>
-    </message>
-    <message>
-        <source>Stop the writers and let its consumer catch up before the upgrade, and create the slot again afterwards.</source>
-        <translation>Stoppen Sie vor dem Upgrade die Schreibzugriffe und lassen Sie seinen Empfänger aufholen; legen Sie den Slot danach neu an.</translation>
     </message>
     <message>
         <source>logical replication slot {object} of database {database} has no consumer, and pg_upgrade refuses a slot with unread changes</source>
@@ -16926,54 +17209,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>PostgreSQL %1 starten</translation>
     </message>
     <message>
-        <source>Store the system identifier in etcd</source>
-        <translation>Systemkennung in etcd speichern</translation>
-    </message>
-    <message>
-        <source>Patroni starts only data with that identifier</source>
-        <translation>Patroni startet nur Daten mit dieser Kennung</translation>
-    </message>
-    <message>
-        <source>Start PostgreSQL %1; downtime ends</source>
-        <translation>PostgreSQL %1 starten; die Ausfallzeit endet</translation>
-    </message>
-    <message>
-        <source>Upgrade the stanza in every repository</source>
-        <translation>Stanza in jedem Repository aktualisieren</translation>
-    </message>
-    <message>
-        <source>Reinitialize the member from the leader</source>
-        <translation>Mitglied vom Leader neu initialisieren</translation>
-    </message>
-    <message>
-        <source>Remove the old hard-linked directories</source>
-        <translation>Alte Namen der verlinkten Dateien entfernen</translation>
-    </message>
-    <message>
-        <source>Take a full backup</source>
-        <translation>Ein volles Backup machen</translation>
-    </message>
-    <message>
-        <source>Remove the upgrade progress file</source>
-        <translation>Fortschrittsdatei entfernen</translation>
-    </message>
-    <message>
-        <source>Refresh the planner statistics</source>
-        <translation>Statistiken des Planers erneuern</translation>
-    </message>
-    <message>
-        <source>Update the extensions</source>
-        <translation>Erweiterungen aktualisieren</translation>
-    </message>
-    <message>
-        <source>Wait for %1 to rejoin as a replica</source>
-        <translation>Warten, bis %1 folgt</translation>
-    </message>
-    <message>
-        <source>Start PostgreSQL %1 again</source>
-        <translation>PostgreSQL %1 wieder starten</translation>
-    </message>
-    <message>
         <source>Expected downtime: roughly %1. A rehearsal gives a better estimate.</source>
         <translation>Erwartete Ausfallzeit: grob %1. Eine Probe liefert eine bessere Schätzung.</translation>
     </message>
@@ -17136,6 +17371,222 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>could not analyze these tables in the rehearsal: {detail}</source>
         <translation>diese Tabellen ließen sich in der Probe nicht analysieren: {detail}</translation>
+    </message>
+    <message>
+        <source>The table is as it was just before the %1 that transaction %2 committed at %3.</source>
+        <translation>Die Tabelle hat den Stand direkt vor dem %1, das Transaktion %2 am %3 festgeschrieben hat.</translation>
+    </message>
+    <message>
+        <source>An earlier %1 was committed by transaction %2 at %3. To recover the table as it was before that, stop just before that transaction (--to-xid %2 --exclusive).</source>
+        <translation>Ein früheres %1 wurde von Transaktion %2 am %3 festgeschrieben. Um den Stand davor wiederherzustellen, halten Sie direkt vor dieser Transaktion an (--to-xid %2 --exclusive).</translation>
+    </message>
+    <message>
+        <source>a DROP or TRUNCATE can be found only for a table</source>
+        <translation>ein DROP oder TRUNCATE lässt sich nur für eine Tabelle finden</translation>
+    </message>
+    <message>
+        <source>specify the table, or choose another recovery target</source>
+        <translation>geben Sie die Tabelle an, oder wählen Sie ein anderes Ziel</translation>
+    </message>
+    <message>
+        <source>rsync the files that pg_upgrade has not linked to %1</source>
+        <translation>die Dateien, die pg_upgrade nicht verlinkt hat, mit rsync an %1 senden</translation>
+    </message>
+    <message>
+        <source>RECONNECT in PgBouncer</source>
+        <translation>RECONNECT in PgBouncer</translation>
+    </message>
+    <message>
+        <source>rsync cannot send files on {hosts}: {detail}</source>
+        <translation>rsync kann auf {hosts} keine Dateien senden: {detail}</translation>
+    </message>
+    <message>
+        <source>Install rsync there. With SELinux, look for denials with ausearch -c rsync.</source>
+        <translation>Installieren Sie dort rsync. Suchen Sie bei SELinux mit ausearch -c rsync nach Ablehnungen.</translation>
+    </message>
+    <message>
+        <source>Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot again (howdahctl release-slots, if it is in postgres.slots) before starting the writers. Otherwise, resynchronize the consumer.</source>
+        <translation>Stoppen Sie vor dem Upgrade die Schreibzugriffe, und lassen Sie den Konsumenten aufholen. Legen Sie den Slot danach neu an (howdahctl release-slots, wenn er in postgres.slots steht), bevor wieder geschrieben wird. Andernfalls synchronisieren Sie den Konsumenten neu.</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} uses names that PostgreSQL {to} no longer has: {detail}</source>
+        <translation>die Funktion {object} der Datenbank {database} verwendet Namen, die PostgreSQL {to} nicht mehr hat: {detail}</translation>
+    </message>
+    <message>
+        <source>Look up the replacements in the release notes, and change the function right after the upgrade.</source>
+        <translation>Schlagen Sie den Ersatz in den Versionshinweisen nach, und ändern Sie die Funktion gleich nach dem Upgrade.</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} uses names that return different values in PostgreSQL {to}: {detail}</source>
+        <translation>die Funktion {object} der Datenbank {database} verwendet Namen, die in PostgreSQL {to} andere Werte liefern: {detail}</translation>
+    </message>
+    <message>
+        <source>Look up the changes in the release notes, and check whether the function depends on the old values.</source>
+        <translation>Schlagen Sie die Änderungen in den Versionshinweisen nach, und prüfen Sie, ob die Funktion von den alten Werten abhängt.</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} contains {detail}, but PostgreSQL {to} rejects a number that is directly followed by a letter</source>
+        <translation>die Funktion {object} der Datenbank {database} enthält {detail}, aber PostgreSQL {to} lehnt eine Zahl ab, auf die direkt ein Buchstabe folgt</translation>
+    </message>
+    <message>
+        <source>Insert a space after the number.</source>
+        <translation>Fügen Sie nach der Zahl ein Leerzeichen ein.</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} returns the cursor {detail}, which gets a generated name in PostgreSQL {to}</source>
+        <translation>die Funktion {object} der Datenbank {database} gibt den Cursor {detail} zurück, der in PostgreSQL {to} einen erzeugten Namen erhält</translation>
+    </message>
+    <message>
+        <source>If callers fetch from it by name, add {detail} := &apos;{detail}&apos;; before OPEN.</source>
+        <translation>Wenn Aufrufer ihn über den Namen lesen, ergänzen Sie {detail} := &apos;{detail}&apos;; vor OPEN.</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} uses names without a schema, which ANALYZE, REINDEX and REFRESH MATERIALIZED VIEW do not find in PostgreSQL {to}: {detail}</source>
+        <translation>die Funktion {object} der Datenbank {database} verwendet Namen ohne Schema, die ANALYZE, REINDEX und REFRESH MATERIALIZED VIEW in PostgreSQL {to} nicht finden: {detail}</translation>
+    </message>
+    <message>
+        <source>Before the upgrade, add the schema to those names, or run ALTER FUNCTION {object} SET search_path = public, pg_temp (list the schemas that it needs).</source>
+        <translation>Ergänzen Sie vor dem Upgrade das Schema bei diesen Namen, oder führen Sie ALTER FUNCTION {object} SET search_path = public, pg_temp aus (mit den benötigten Schemas).</translation>
+    </message>
+    <message>
+        <source>function {object} of database {database} reads the current role in a deferred trigger; in PostgreSQL {to}, that is the role that changed the row, not the role that commits</source>
+        <translation>die Funktion {object} der Datenbank {database} liest in einem verzögerten Trigger die aktuelle Rolle; in PostgreSQL {to} ist das die Rolle, die die Zeile geändert hat, nicht die beim Commit</translation>
+    </message>
+    <message>
+        <source>If transactions change their role before they commit, check that the function still does what you intend.</source>
+        <translation>Wenn Transaktionen vor dem Commit ihre Rolle wechseln, prüfen Sie, ob die Funktion noch das Gewünschte tut.</translation>
+    </message>
+    <message>
+        <source>role {object} has CREATEROLE, but in PostgreSQL {to} it can manage only roles on which it has ADMIN OPTION</source>
+        <translation>die Rolle {object} hat CREATEROLE, kann in PostgreSQL {to} aber nur Rollen verwalten, für die sie ADMIN OPTION hat</translation>
+    </message>
+    <message>
+        <source>For each existing role that it must manage, run GRANT … TO {object} WITH ADMIN OPTION. This also makes it a member of that role.</source>
+        <translation>Führen Sie für jede vorhandene Rolle, die sie verwalten soll, GRANT … TO {object} WITH ADMIN OPTION aus. Damit wird sie auch Mitglied dieser Rolle.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {to} deprecates MD5 passwords (roles that have one: {detail}, for example {object})</source>
+        <translation>In PostgreSQL {to} sind MD5-Passwörter veraltet (Rollen mit einem solchen: {detail}, zum Beispiel {object})</translation>
+    </message>
+    <message>
+        <source>They still work. Set each password again while password_encryption is scram-sha-256; the clients must support SCRAM.</source>
+        <translation>Sie funktionieren weiterhin. Setzen Sie jedes Passwort neu, während password_encryption auf scram-sha-256 steht; die Clients müssen SCRAM unterstützen.</translation>
+    </message>
+    <message>
+        <source>the owner of subscription {object} of database {database} is not allowed to apply all changes to table {detail}, which PostgreSQL {to} checks</source>
+        <translation>der Eigentümer der Subskription {object} der Datenbank {database} darf nicht alle Änderungen auf die Tabelle {detail} anwenden, was PostgreSQL {to} prüft</translation>
+    </message>
+    <message>
+        <source>Grant the owner SELECT, INSERT, UPDATE, DELETE and TRUNCATE on the subscribed tables. With row-level security, it also needs BYPASSRLS.</source>
+        <translation>Gewähren Sie dem Eigentümer SELECT, INSERT, UPDATE, DELETE und TRUNCATE auf den abonnierten Tabellen. Bei Sicherheit auf Zeilenebene braucht er auch BYPASSRLS.</translation>
+    </message>
+    <message>
+        <source>the owner of subscription {object} of database {database} cannot SET ROLE to the table owner {detail}, which PostgreSQL {to} requires by default</source>
+        <translation>der Eigentümer der Subskription {object} der Datenbank {database} kann nicht mit SET ROLE zum Tabelleneigentümer {detail} wechseln, was PostgreSQL {to} standardmäßig verlangt</translation>
+    </message>
+    <message>
+        <source>Grant the role {detail} to the owner of the subscription.</source>
+        <translation>Gewähren Sie dem Eigentümer der Subskription die Rolle {detail}.</translation>
+    </message>
+    <message>
+        <source>subscription {object} of database {database} has no password in its connection string, which PostgreSQL {to} requires if the owner is not a superuser</source>
+        <translation>die Subskription {object} der Datenbank {database} hat kein Passwort in ihren Verbindungsdaten, was PostgreSQL {to} verlangt, wenn der Eigentümer kein Superuser ist</translation>
+    </message>
+    <message>
+        <source>Add the password with ALTER SUBSCRIPTION … CONNECTION, or make a superuser the owner.</source>
+        <translation>Ergänzen Sie das Passwort mit ALTER SUBSCRIPTION … CONNECTION, oder machen Sie einen Superuser zum Eigentümer.</translation>
+    </message>
+    <message>
+        <source>partitioned table {object} of database {database} is unlogged, which PostgreSQL {to} does not allow</source>
+        <translation>die partitionierte Tabelle {object} der Datenbank {database} ist ungeloggt, was PostgreSQL {to} nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>In the scripts that create or alter it, use UNLOGGED only for the partitions. Existing partitions are not affected.</source>
+        <translation>Verwenden Sie UNLOGGED in den Skripten, die sie anlegen oder ändern, nur für die Partitionen. Vorhandene Partitionen sind nicht betroffen.</translation>
+    </message>
+    <message>
+        <source>database {database} does not use the libc locale provider, so its full text search and pg_trgm indexes can miss rows in PostgreSQL {to} (indexes: {detail}, for example {object})</source>
+        <translation>die Datenbank {database} verwendet nicht den Locale-Provider libc, daher können ihre Volltext- und pg_trgm-Indexe in PostgreSQL {to} Zeilen übersehen (Indexe: {detail}, zum Beispiel {object})</translation>
+    </message>
+    <message>
+        <source>After the upgrade, recompute stored tsvector columns, and run REINDEX INDEX CONCURRENTLY for each of these indexes.</source>
+        <translation>Berechnen Sie nach dem Upgrade gespeicherte tsvector-Spalten neu, und führen Sie für jeden dieser Indexe REINDEX INDEX CONCURRENTLY aus.</translation>
+    </message>
+    <message>
+        <source>in PostgreSQL {to}, VACUUM and ANALYZE of a table also process its inheritance children (parent tables in database {database}: {detail}, for example {object})</source>
+        <translation>in PostgreSQL {to} verarbeiten VACUUM und ANALYZE einer Tabelle auch ihre erbenden Tabellen (Elterntabellen in der Datenbank {database}: {detail}, zum Beispiel {object})</translation>
+    </message>
+    <message>
+        <source>After the upgrade, write ONLY before the table name in jobs that must process only the parent.</source>
+        <translation>Schreiben Sie nach dem Upgrade ONLY vor den Tabellennamen, wenn ein Job nur die Elterntabelle verarbeiten soll.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL {to} reads {object} in timestamp input as the abbreviation of time zone {detail}, but PostgreSQL {from} uses another offset for it</source>
+        <translation>PostgreSQL {to} liest {object} in Zeitstempeln als Abkürzung der Zeitzone {detail}, PostgreSQL {from} verwendet dafür aber einen anderen Versatz</translation>
+    </message>
+    <message>
+        <source>If applications send timestamps with {object}, change them to send a numeric offset or the full name of the time zone.</source>
+        <translation>Wenn Anwendungen Zeitstempel mit {object} senden, stellen Sie sie auf einen numerischen Versatz oder den vollen Namen der Zeitzone um.</translation>
+    </message>
+    <message>
+        <source>In these tables, the inherited columns now come first, which changes the result of SELECT *: %1.</source>
+        <translation>In diesen Tabellen stehen die geerbten Spalten jetzt vorn, was das Ergebnis von SELECT * ändert: %1.</translation>
+    </message>
+    <message>
+        <source>Withhold the logical replication slots</source>
+        <translation>Die logischen Replikationsslots zurückhalten</translation>
+    </message>
+    <message>
+        <source>Store the system identifier in etcd</source>
+        <translation>Systemkennung in etcd speichern</translation>
+    </message>
+    <message>
+        <source>Patroni starts only data with that identifier</source>
+        <translation>Patroni startet nur Daten mit dieser Kennung</translation>
+    </message>
+    <message>
+        <source>Start PostgreSQL %1; downtime ends</source>
+        <translation>PostgreSQL %1 starten; die Ausfallzeit endet</translation>
+    </message>
+    <message>
+        <source>Make the pooler announce the new version</source>
+        <translation>Den Pooler die neue Version melden lassen</translation>
+    </message>
+    <message>
+        <source>Upgrade the stanza in every repository</source>
+        <translation>Stanza in jedem Repository aktualisieren</translation>
+    </message>
+    <message>
+        <source>Reinitialize the member from the leader</source>
+        <translation>Mitglied vom Leader neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Remove the old hard-linked directories</source>
+        <translation>Alte Namen der verlinkten Dateien entfernen</translation>
+    </message>
+    <message>
+        <source>Take a full backup</source>
+        <translation>Ein volles Backup machen</translation>
+    </message>
+    <message>
+        <source>Remove the upgrade progress file</source>
+        <translation>Fortschrittsdatei entfernen</translation>
+    </message>
+    <message>
+        <source>Refresh the planner statistics</source>
+        <translation>Statistiken des Planers erneuern</translation>
+    </message>
+    <message>
+        <source>Update the extensions</source>
+        <translation>Erweiterungen aktualisieren</translation>
+    </message>
+    <message>
+        <source>Wait for %1 to rejoin as a replica</source>
+        <translation>Warten, bis %1 folgt</translation>
+    </message>
+    <message>
+        <source>Start PostgreSQL %1 again</source>
+        <translation>PostgreSQL %1 wieder starten</translation>
     </message>
 </context>
 <context>
@@ -18796,6 +19247,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Give the HAProxy role to another host, or remove haproxy.virtual_ip.</source>
         <translation>Geben Sie einem weiteren Host die Rolle HAProxy, oder entfernen Sie haproxy.virtual_ip.</translation>
     </message>
+    <message>
+        <source>recovery_min_apply_delay delays every replica, and with it every failover</source>
+        <translation>recovery_min_apply_delay verzögert jedes Replikat und damit jeden Failover</translation>
+    </message>
+    <message>
+        <source>Remove the line. To delay one replica, tag it nofailover and use ALTER SYSTEM there.</source>
+        <translation>Entfernen Sie die Zeile. Um ein Replikat zu verzögern, markieren Sie es mit nofailover und verwenden Sie dort ALTER SYSTEM.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessForm</name>
@@ -19442,6 +19901,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 (repository 2)</source>
         <translation>%1 (Repository 2)</translation>
     </message>
+    <message>
+        <source>%1; PostgreSQL %2, copy only</source>
+        <translation>%1; PostgreSQL %2, nur als Kopie</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BackupView</name>
@@ -19555,6 +20018,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>From this backup, you can restore to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; a restore test does.</source>
         <translation>Aus diesem Backup können Sie jeden Zeitpunkt ab %1 wiederherstellen, für den WAL archiviert ist. Fehlende WAL-Dateien erkennt nicht diese Liste, sondern ein Wiederherstellungstest.</translation>
+    </message>
+    <message>
+        <source>This backup is from before the major version changed. You can restore it as a copy, or recover a table or database from it.</source>
+        <translation>Diese Sicherung stammt aus der Zeit vor dem Wechsel der Hauptversion. Sie können sie als Kopie wiederherstellen oder eine Tabelle oder Datenbank daraus zurückholen.</translation>
     </message>
 </context>
 <context>
@@ -24341,6 +24808,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Upgrade PostgreSQL to a new major version, or roll that back</source>
         <translation>PostgreSQL auf eine neue Major-Version aktualisieren oder das zurücknehmen</translation>
     </message>
+    <message>
+        <source>Release slot…</source>
+        <translation>Slot freigeben…</translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation>&amp;Freigeben</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -29119,6 +29594,10 @@ Nicht enthalten: %2.</translation>
         <source>Enter the recovery target.</source>
         <translation>Geben Sie das Wiederherstellungsziel ein.</translation>
     </message>
+    <message>
+        <source>Before DROP or TRUNCATE</source>
+        <translation>Vor DROP oder TRUNCATE</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::TestAlertDialog</name>
@@ -29791,6 +30270,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Rolling restart…</source>
         <translation>Rollierender Neustart…</translation>
+    </message>
+    <message>
+        <source>Release slot…</source>
+        <translation>Slot freigeben…</translation>
     </message>
 </context>
 <context>

@@ -279,6 +279,29 @@ groups:
     annotations:
       summary: "Inactive replication slot [[ $labels.slot ]] retains [[ $value | humanize1024 ]]B of WAL on [[ $labels.host ]]."
       next_step: "Start its consumer. If the slot is unused, remove it from postgres.slots and drop it with pg_drop_replication_slot()."
+  - alert: slot-withheld
+    expr: max by (cluster, slot) (howdah_postgres_slot_withheld{{node}} and on (cluster, host) howdah:writer{{own}})
+    for: 1m
+    labels: {severity: problem}
+    annotations:
+      summary: "Replication slot [[ $labels.slot ]] is withheld after a restore, upgrade or rollback."
+      next_step: "Reset its consumer, and then run howdahctl release-slots."
+  - alert: subscription-failing
+    expr: max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{{node}}[5m]) and on (cluster, host) howdah:writer{{own}}) > 0.5
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: "Subscription [[ $labels.subscription ]] is not receiving changes."
+      next_step: "Find the error in the leader's log with howdahctl logs. Until it is resolved, the publisher retains WAL."
+{{#synchronous}}
+  - alert: subscription-unsafe
+    expr: max by (cluster, subscription) (howdah_postgres_subscription_asynchronous{{node}} and on (cluster, host) howdah:writer{{own}}) == 1
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "Subscription [[ $labels.subscription ]] can lose rows in a failover, without an error."
+      next_step: "In its database, run ALTER SUBSCRIPTION name SET (synchronous_commit = on)."
+{{/synchronous}}
 
   # etcd.
   - alert: quorum-lost

@@ -57,6 +57,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     });
     cancelSwitchover =
         make(QStringLiteral("window-close"), tr("&Cancel switchover…"), [this] { ask(CancelSwitchover{}); });
+    releaseSlot = make(QStringLiteral("media-playback-start"), tr("Release slot…"), [this] { ask(ReleaseSlots{}); });
     configure = make(QStringLiteral("document-edit"), tr("&Edit configuration…"), [this] {
         auto *dialog = new ConfigDialog(workspace_, window_);
         connect(
@@ -235,6 +236,7 @@ void MonitorActions::updateCluster()
     if (move.refused && status.paused && !status.leader.isEmpty() && !uncheckedLeader(status))
         move.refused.reset(); // paused: whom to take is chosen in the dialog
     judge(switchover, move);
+    judge(releaseSlot, seen(ReleaseSlots{}));
     judge(cancelSwitchover, seen(CancelSwitchover{}));
     cancelSwitchover->setVisible(status.scheduled.has_value());
     QString candidate;
@@ -334,6 +336,14 @@ void MonitorActions::updateBackups()
     judge(restore, back);
 }
 
+void MonitorActions::trigger(QAction *action, const QString &subject)
+{
+    if (action == releaseSlot && action->isEnabled())
+        ask(ReleaseSlots{{subject}});
+    else
+        action->trigger();
+}
+
 void MonitorActions::failOverTo(const QString &candidate)
 {
     if (failover->isEnabled())
@@ -351,6 +361,7 @@ void MonitorActions::restoreTo(const QDateTime &moment)
 void MonitorActions::ask(const Operation &operation)
 {
     const QString text = std::holds_alternative<Resume>(operation)             ? tr("&Resume failover")
+                         : std::holds_alternative<ReleaseSlots>(operation)     ? tr("&Release")
                          : std::holds_alternative<Reload>(operation)           ? tr("&Reload")
                          : std::holds_alternative<CancelRestart>(operation)    ? tr("Cancel &restart")
                          : std::holds_alternative<CancelSwitchover>(operation) ? tr("Cancel &switchover")

@@ -28,6 +28,7 @@ public:
     QAction *pause;            ///< or resume, by what the cluster is
     QAction *cancelSwitchover; ///< visible while one is scheduled
     QAction *configure;
+    QAction *releaseSlot; ///< offered by its alert
     QAction *restart;
     QAction *reload;
     QAction *reinitialize;
@@ -61,6 +62,8 @@ public:
     void update();
     /// As action->isEnabled(), were `host` the selected member.
     [[nodiscard]] bool isAllowed(const QAction *action, const QString &host) const;
+    /// For the alert with that subject.
+    void trigger(QAction *action, const QString &subject);
     void failOverTo(const QString &candidate);
     /// Invalid: to the moment that was tried last, else now.
     void restoreTo(const QDateTime &moment);

@@ -314,6 +314,7 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
         return actions_->pause;
     switch (alert.kind) {
     case AlertKind::NoLeader: return actions_->failover;
+    case AlertKind::SlotWithheld: return actions_->releaseSlot;
     case AlertKind::DiskFilling: return actions_->keptCopies;
     case AlertKind::ScheduledSwitchover: return actions_->cancelSwitchover;
     case AlertKind::PendingRestart:
@@ -340,7 +341,7 @@ void MonitorPage::goOut(const Alert &alert)
     else if (alert.kind == AlertKind::PoolerWaiting)
         showTab(MonitorTabs::Activity);
     else if (QAction *action = wayOut(alert))
-        action->trigger();
+        actions_->trigger(action, alert.subject);
     else
         showLogs(alert.host);
 }

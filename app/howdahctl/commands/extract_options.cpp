@@ -32,9 +32,10 @@ int ExtractOptions::run(const CommonOptions &common, const RestoreOrder &restore
 {
     if (tableOption_->count() > 0 && table_.isEmpty()) // an unset shell variable must not select the whole database
         return report({ErrorKind::Usage, QStringLiteral("--table requires a name"), {}, {}});
-    if (newName_.isEmpty() && file_.isEmpty())
+    const bool keepsName = restore.target.kind == TargetKind::BeforeDrop && newName_.isEmpty() && file_.isEmpty();
+    if (newName_.isEmpty() && file_.isEmpty() && !keepsName)
         return report({ErrorKind::Usage, QStringLiteral("--database requires --as NEW_NAME or --dump FILE"), {}, {}});
-    const Result<ExtractOrder> order = readExtractOrder(database_, table_, newName_, file_);
+    const Result<ExtractOrder> order = readExtractOrder(database_, table_, keepsName ? table_ : newName_, file_);
     if (!order)
         return report(order.error());
     const Result<Session> session = Session::open(common, Purpose::Tend, false);

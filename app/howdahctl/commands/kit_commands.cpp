@@ -327,7 +327,7 @@ void remindOfKit(const Session &session, const Prepared &prepared)
         return;
     const KitStatus status = kitStatus(session.project(), *secrets);
     const bool isNew = std::none_of(prepared.facts.begin(), prepared.facts.end(),
-                                    [](const HostFacts &facts) { return facts.postgres.has_value(); });
+                                    [](const HostFacts &facts) { return facts.postgres.found() != nullptr; });
     // A pipeline has a new home directory for every run, so it never knows a kit.
     const bool isDue = isNew || (stderrIsTerminal() && !prepared.plan.isEmpty());
     if (status.isCurrent() || (!status.isOutOfDate() && !isDue))

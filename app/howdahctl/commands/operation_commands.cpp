@@ -181,6 +181,18 @@ void OperationCommands::addCluster()
     agreeing(resume);
     resume->callback([this] { run(Resume{}); });
 
+    CLI::App *release =
+        add("release-slots", "Release logical replication slots that a restore, upgrade or rollback has withheld");
+    release->add_option("slot", given_.slotNames, "Slots to release (default: all)")->type_name("SLOT");
+    agreeing(release);
+    release->footer("Reset each consumer first. One that resumes from its old position skips rows without an error.");
+    release->callback([this] {
+        ReleaseSlots order;
+        for (const std::string &name : given_.slotNames)
+            order.names << QString::fromStdString(name);
+        run(order);
+    });
+
     CLI::App *config = add("config", "Show or change Patroni's dynamic configuration");
     config->add_option_function<std::vector<std::string>>(
         "--set",

@@ -22,6 +22,7 @@ struct OperationArguments {
     bool overwrite = false;
     bool fromLeader = false;
     QString role;
+    std::vector<std::string> slotNames;
 };
 
 /// switchover, failover, restart, reload, reinit, pause, resume, config, start, stop, backup, logs, history. Outlives the parsing: its callbacks

@@ -25,6 +25,14 @@ void TargetOptions::addTo(CLI::App *command, Arguments &arguments)
                       "With --to-lsn or --to-xid: stop just before the target, not just after it");
 }
 
+void TargetOptions::addBeforeDrop(CLI::App *command)
+{
+    options_.emplace_back(command->add_flag("--before-drop")
+                              ->description("Recovery target: just before the table was last dropped or truncated")
+                              ->needs("--table"),
+                          TargetKind::BeforeDrop);
+}
+
 bool TargetOptions::isGiven() const
 {
     return exclusive_ || std::ranges::any_of(options_, [](const auto &option) { return option.first->count() > 0; });
@@ -34,7 +42,8 @@ Result<RecoveryTarget> TargetOptions::target() const
 {
     std::vector<TargetKind> given;
     for (const auto &[option, kind] : options_) {
-        if (option->count() > 0 && (kind != TargetKind::Latest || option->as<bool>()))
+        const bool isFlag = kind == TargetKind::Latest || kind == TargetKind::BeforeDrop;
+        if (option->count() > 0 && (!isFlag || option->as<bool>()))
             given.push_back(kind);
     }
     if (given.size() != 1)
@@ -70,6 +79,7 @@ RestoreCommand::RestoreCommand(CLI::App &app, Arguments &arguments, CommonOption
                    "Overwrite the data directory if there is no space for a second one; one member stays untouched")
         ->excludes(onlyCopy);
     extract_.addTo(restore, arguments);
+    target_.addBeforeDrop(restore);
     restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy or --database: do not ask for confirmation");
     arguments.text(restore, "--confirm", common.confirm,
                    "Cluster name, to confirm the loss of all changes after the recovery target", clusterKind);

@@ -14,6 +14,8 @@ public:
     Q_DISABLE_COPY_MOVE(TargetOptions)
 
     void addTo(CLI::App *command, Arguments &arguments);
+    /// Requires the option --table.
+    void addBeforeDrop(CLI::App *command);
     [[nodiscard]] bool isGiven() const; ///< any of the options
     /// A usage error unless exactly one valid target was given.
     [[nodiscard]] Result<RecoveryTarget> target() const;

@@ -162,14 +162,19 @@ QString repositoryLines(const ClusterStatus &status)
     if (!status.repositoryRead)
         text += QStringLiteral("  could not be read%1\n")
                     .arg(status.repositoryFault.isEmpty() ? QString() : QStringLiteral(": ") + status.repositoryFault);
-    else if (status.backups.empty())
+    else if (status.backups.empty() && status.earlierBackups.empty())
         text += QStringLiteral("  none found\n");
+    const auto line = [](const BackupStatus &backup) {
+        return QStringLiteral("  %1  %2  %3  %4 (%5 in the repository)")
+            .arg(backup.label, -34)
+            .arg(backup.type, -4)
+            .arg(QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC).toString(Qt::ISODate),
+                 size(backup.databaseSize), size(backup.repositorySize));
+    };
+    for (const BackupStatus &backup : status.earlierBackups)
+        text += line(backup) + QStringLiteral("; PostgreSQL %1, copy only\n").arg(backup.version);
     for (const BackupStatus &backup : status.backups)
-        text += QStringLiteral("  %1  %2  %3  %4 (%5 in the repository)\n")
-                    .arg(backup.label, -34)
-                    .arg(backup.type, -4)
-                    .arg(QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC).toString(Qt::ISODate),
-                         size(backup.databaseSize), size(backup.repositorySize));
+        text += line(backup) + QLatin1Char('\n');
     if (!status.archivedTo.isEmpty())
         text += QStringLiteral("  WAL archived from %1 to %2\n").arg(status.archivedFrom, status.archivedTo);
     return text;

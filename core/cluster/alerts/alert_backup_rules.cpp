@@ -163,7 +163,10 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
         return;
     if (backups.empty()) {
         found.push_back(alertOn(
-            {}, AlertKind::BackupMissing, AlertLevel::Problem, AlertText::tr("Backups: no backup has been taken yet."),
+            {}, AlertKind::BackupMissing, AlertLevel::Problem,
+            status.earlierBackups.empty() ? AlertText::tr("Backups: no backup has been taken yet.")
+                                          : AlertText::tr("Backups: there is none since the major version has changed; "
+                                                          "earlier ones can be restored only as a copy."),
             {}, AlertText::tr("Take a backup now. Archived WAL cannot be restored without a base backup.")));
         return;
     }

@@ -98,6 +98,16 @@ void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found)
              {"zero_damaged_pages", "off", AlertLevel::Warning, hidesDamage},
              {"ignore_checksum_failure", "off", AlertLevel::Warning, hidesDamage}})
         addUnsafeSetting(sight.input.facts, safe, found);
+    ClusterFacts candidates = sight.input.facts; // a delayed replica that is tagged nofailover is intended
+    for (const MemberStatus &member : sight.input.status.members) {
+        if (member.noFailover)
+            candidates.remove(member.name);
+    }
+    addUnsafeSetting(candidates,
+                     {"recovery_min_apply_delay", "0", AlertLevel::Warning,
+                      AlertText::tr("a failover waits until the new leader has replayed the delayed WAL, and Patroni "
+                                    "ignores restore_command")},
+                     found);
     const auto leader = sight.input.facts.constFind(sight.input.status.leader);
     if (leader != sight.input.facts.constEnd() && leader->live && leader->health)
         addHealthAlerts(sight.limits, *leader->health, found);

@@ -12,7 +12,9 @@ void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found)
             const AlertLevel level = difference.kind == Kind::Unknown ? AlertLevel::Unknown
                                      : difference.critical            ? AlertLevel::Problem
                                                                       : AlertLevel::Warning;
-            Alert alert = alertOn(member.name, AlertKind::MemberDiffers, level, difference.what, {}, difference.hint);
+            const AlertKind kind =
+                difference.kind == Kind::Collation ? AlertKind::CollationVersion : AlertKind::MemberDiffers;
+            Alert alert = alertOn(member.name, kind, level, difference.what, {}, difference.hint);
             alert.subject += QStringLiteral("/%1/").arg(static_cast<int>(difference.kind)) + difference.subject;
             found.push_back(alert);
         }

@@ -24,6 +24,10 @@ QString name(AlertKind kind)
     case AlertKind::LeftSlot: return QStringLiteral("left-slot");
     case AlertKind::SlotLost: return QStringLiteral("slot-lost");
     case AlertKind::SlotRetention: return QStringLiteral("slot-retention");
+    case AlertKind::SlotWithheld: return QStringLiteral("slot-withheld");
+    case AlertKind::SubscriptionFailing: return QStringLiteral("subscription-failing");
+    case AlertKind::SubscriptionUnsafe: return QStringLiteral("subscription-unsafe");
+    case AlertKind::CollationVersion: return QStringLiteral("collation-version");
     case AlertKind::ReplayPaused: return QStringLiteral("replay-paused");
     case AlertKind::DamagedData: return QStringLiteral("damaged-data");
     case AlertKind::TransactionNumbers: return QStringLiteral("transaction-numbers");

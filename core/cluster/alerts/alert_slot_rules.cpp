@@ -29,6 +29,13 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
             AlertText::tr("the slot no longer retains WAL, and PostgreSQL 18 and later refuse to stream from it"),
             AlertText::tr("Deploy the project to recreate the slot. If %1 still does not stream, reinitialize it.")
                 .arg(owner->name));
+    if (slot.lost && sight.input.status.logical.unusableCopies.value(host).contains(slot.name))
+        return alertOn(
+            host, AlertKind::SlotLost, AlertLevel::Warning,
+            AlertText::tr("%1: its copy of replication slot %2 would not work after a promotion.").arg(host, slot.name),
+            AlertText::tr("the slot needs WAL that this replica does not have"),
+            AlertText::tr(
+                "Let the slot’s consumer catch up. Patroni then copies the slot again, which restarts the replica."));
     if (slot.lost)
         return alertOn(host, AlertKind::SlotLost, AlertLevel::Warning,
                        AlertText::tr("%1: replication slot %2 is invalidated.").arg(host, slot.name),

@@ -195,14 +195,21 @@ void takeClients(RunningCluster &running, const HostFacts &facts)
 
 void takeMemberDatabases(RunningCluster &running, const HostFacts &member)
 {
-    if (!member.postgres) {
+    const PostgresFacts *server = member.postgres.found();
+    if (server == nullptr) {
         running.notes << ClusterText::tr("Could not read the list of databases. Add them on the PostgreSQL page.");
         return;
     }
     std::vector<Database> found;
-    found.reserve(member.postgres->databases.size());
-    for (const DatabaseFact &database : member.postgres->databases)
-        found.push_back({database.name, database.owner, database.extensions});
+    found.reserve(server->databases.size());
+    for (const DatabaseFact &database : server->databases) {
+        const QStringList *extensions = database.extensions.found();
+        found.push_back({database.name, database.owner, extensions != nullptr ? *extensions : QStringList()});
+        if (extensions == nullptr)
+            running.notes << ClusterText::tr(
+                                 "Could not read the extensions of database %1. Add them on the PostgreSQL page.")
+                                 .arg(database.name);
+    }
     takeDatabases(found, running.project);
 }
 

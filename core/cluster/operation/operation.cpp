@@ -1,6 +1,8 @@
 #include "core/cluster/operation/operation.h"
 
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/project/availability/withheld_slots.h"
 
 namespace howdah {
 
@@ -63,6 +65,11 @@ bool isSettled(const Operation &operation, const ClusterStatus &before, const Cl
             [&](const PatchConfig &) { return true; },
             [&](const CancelSwitchover &) { return true; },
             [&](const CancelRestart &) { return true; },
+            [&](const ReleaseSlots &one) {
+                const QStringList present = slotNames(now.logical.present);
+                return std::ranges::all_of(slotsToRelease(one, before),
+                                           [&](const LogicalSlot &slot) { return present.contains(slot.name); });
+            },
             // A paused cluster's PostgreSQL goes on without its Patroni, and is told of as running.
             [&](const ServiceOrder &one) {
                 return isServing(one, now) == one.start || (!one.start && one.role == Role::Postgres && now.paused);

@@ -67,6 +67,12 @@ struct CancelRestart {
     bool operator==(const CancelRestart &) const = default;
 };
 
+/// Lets Patroni create logical slots again that a restore, an upgrade or a rollback has withheld.
+struct ReleaseSlots {
+    QStringList names{}; ///< empty = all
+    bool operator==(const ReleaseSlots &) const = default;
+};
+
 /// Starts a service, or stops it until it is started or the host reboots.
 struct ServiceOrder {
     QString host;
@@ -76,7 +82,7 @@ struct ServiceOrder {
 };
 
 using Operation = std::variant<Switchover, Failover, Restart, RollingRestart, Reload, Reinitialize, Pause, Resume,
-                               PatchConfig, CancelSwitchover, CancelRestart, ServiceOrder>;
+                               PatchConfig, CancelSwitchover, CancelRestart, ServiceOrder, ReleaseSlots>;
 
 /// What has to be known and agreed to beforehand.
 struct OperationForecast {

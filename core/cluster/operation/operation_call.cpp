@@ -1,7 +1,9 @@
 #include "core/cluster/operation/operation.h"
 
 #include "core/cluster/operation/copy_beside.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/project/services.h"
 #include "core/tools/host_script.h"
 
@@ -108,6 +110,9 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
             [&](const PatchConfig &one) {
                 return OperationCall{anyMember(status), patch(one.changes)};
             },
+            [&](const ReleaseSlots &one) {
+                return OperationCall{anyMember(status), patch(releasingPatch(slotsToRelease(one, status)))};
+            },
             [&](const CancelSwitchover &) {
                 return OperationCall{anyMember(status),
                                      RestRequest{QStringLiteral("DELETE"), QStringLiteral("/switchover"), std::nullopt,
@@ -133,7 +138,8 @@ bool isForHost(const Operation &operation)
 OperationAnswer judge(const Operation &operation, const RestAnswer &answer)
 {
     const bool isConfig = std::holds_alternative<PatchConfig>(operation) || std::holds_alternative<Pause>(operation)
-                          || std::holds_alternative<Resume>(operation);
+                          || std::holds_alternative<Resume>(operation)
+                          || std::holds_alternative<ReleaseSlots>(operation);
     // A changed configuration is answered with the whole of it: not what a person wants to read here.
     const QString text = isConfig && answer.status == 200 ? QString() : QString::fromUtf8(answer.body).trimmed();
     switch (answer.status) {
@@ -165,6 +171,7 @@ QString operationName(const Operation &operation)
             [](const Pause &) { return QStringLiteral("pause"); },
             [](const Resume &) { return QStringLiteral("resume"); },
             [](const PatchConfig &) { return QStringLiteral("configuration change"); },
+            [](const ReleaseSlots &) { return QStringLiteral("release of replication slots"); },
             [](const CancelSwitchover &) { return QStringLiteral("cancellation of the switchover"); },
             [](const CancelRestart &one) {
                 return QStringLiteral("cancellation of the restart of %1").arg(one.member);

@@ -5,6 +5,7 @@
 #include "core/cluster/config/config_effect.h"
 #include "core/cluster/operation/copy_estimate.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/cluster/operation/restart_order.h"
@@ -135,10 +136,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         << Words::tr("%1 rejoins as a replica automatically.").arg(status.leader)
         << (hasPooler(project) ? Words::tr("Connections to the leader that bypass the pooler are closed.")
                                : Words::tr("Open connections to the leader are closed."));
-    if (const QStringList left = memberOf(status, status.leader)->ownSlots; !left.isEmpty())
-        f.effects << Words::tr("These logical replication slots do not move to the new leader: %1. Their consumers "
-                               "must be set up again. Only slots listed in postgres.slots are moved.")
-                         .arg(left.join(QStringLiteral(", ")));
+    f.effects += logicalEffectsOfSwitchover(status);
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
@@ -195,6 +193,7 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
               << Words::tr("If the old leader is still running, shut it down first to prevent split-brain.")
               << Words::tr("The old leader is rewound or reinitialized when it rejoins.");
     addAbsent(f, candidate->name, status);
+    f.effects += logicalEffectsOfFailover(status.logical);
     return f;
 }
 
@@ -444,6 +443,11 @@ OperationForecast forecastOf(const CancelRestart &operation, const Project &, co
                         {Words::tr("The member keeps running.")}};
     f.refused = unseen(status, operation.member);
     return f;
+}
+
+OperationForecast forecastOf(const ReleaseSlots &operation, const Project &, const ClusterStatus &status)
+{
+    return releaseForecast(operation, status);
 }
 
 } // namespace

@@ -472,6 +472,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
     addReplication(status, facts);
     addComparison(status, facts);
+    status.logical = logicalReplication(project, status.leader, facts);
     for (MemberStatus &member : status.members) {
         member.ownSlots = ownSlots(facts.value(member.name), permanentSlots);
         member.takesWrites = writesBeside(status.leader, member, facts);

@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/balancer_status.h"
 #include "core/cluster/status/etcd_status.h"
+#include "core/cluster/status/logical_replication.h"
 #include "core/cluster/status/pending_setting.h"
 #include "core/facts/facts.h"
 #include "core/facts/member/member_role.h"
@@ -176,6 +177,7 @@ struct ClusterStatus {
     std::optional<RepositoryStatus> secondRepository{}; ///< absent if the project has none
     /// From before a major upgrade or its rollback. They are not in `backups`, because they cannot replace the cluster's data.
     std::vector<BackupStatus> earlierBackups{};
+    LogicalReplication logical{};
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

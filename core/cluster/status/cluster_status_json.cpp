@@ -113,6 +113,20 @@ QJsonArray repositoriesJson(const ClusterStatus &status)
     return all;
 }
 
+QJsonArray backupsJson(const std::vector<BackupStatus> &backups)
+{
+    QJsonArray list;
+    for (const BackupStatus &backup : backups)
+        list.append(QJsonObject{{QStringLiteral("label"), backup.label},
+                                {QStringLiteral("type"), backup.type},
+                                {QStringLiteral("stopped"), backup.stopped},
+                                {QStringLiteral("database_bytes"), backup.databaseSize},
+                                {QStringLiteral("repository_bytes"), backup.repositorySize},
+                                {QStringLiteral("repository"), backup.repository},
+                                {QStringLiteral("version"), backup.version}});
+    return list;
+}
+
 } // namespace
 
 QJsonObject toJson(const ClusterStatus &status)
@@ -136,14 +150,6 @@ QJsonObject toJson(const ClusterStatus &status)
         object.insert(QStringLiteral("takes_clients"), numberOrNull(member.takesClients()));
         members.append(object);
     }
-    QJsonArray backups;
-    for (const BackupStatus &backup : status.backups)
-        backups.append(QJsonObject{{QStringLiteral("label"), backup.label},
-                                   {QStringLiteral("type"), backup.type},
-                                   {QStringLiteral("stopped"), backup.stopped},
-                                   {QStringLiteral("database_bytes"), backup.databaseSize},
-                                   {QStringLiteral("repository_bytes"), backup.repositorySize},
-                                   {QStringLiteral("repository"), backup.repository}});
     QJsonArray certificates;
     for (const CertificateStatus &certificate : status.certificates)
         certificates.append(QJsonObject{{QStringLiteral("host"), certificate.host},
@@ -159,7 +165,9 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("etcd_silent"), status.store.silent},
                        {QStringLiteral("failsafe"), status.store.failsafe},
                        {QStringLiteral("balancers"), toJson(status.balancers)},
-                       {QStringLiteral("backups"), backups},
+                       {QStringLiteral("backups"), backupsJson(status.backups)},
+                       {QStringLiteral("earlier_backups"), backupsJson(status.earlierBackups)},
+                       {QStringLiteral("logical_replication"), toJson(status.logical)},
                        {QStringLiteral("backups_read"), status.repositoryRead},
                        {QStringLiteral("repositories"), repositoriesJson(status)},
                        {QStringLiteral("archived"), QJsonObject{{QStringLiteral("from"), status.archivedFrom},

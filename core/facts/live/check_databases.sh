@@ -1,7 +1,8 @@
 # shellcheck shell=sh
-# PSQL: on a primary, prints one JSON object for the server, one for each sequence that has used over half of its range, and "complete".
+# PSQL: on a primary, prints one JSON object for the server, one for each sequence that has used over half of its range, one for each
+# table whose subscription has failed to copy it, and "complete".
 # Prints nothing on a replica. health.sh sets the connection parameters.
-. core/tools/scripts/psql.sh
+. core/tools/scripts/psql_each.sh
 psql=$1
 
 # A rule for a group, a file or a regular expression may match any role.
@@ -16,8 +17,15 @@ printf '%s\n' "$server"
 
 # Reading a sequence locks it until the transaction ends, so batches keep the shared lock table from filling up.
 # The limit is that of the sequence, or that of a narrower column that owns it or uses it as a default.
-sequences() {
-    run_psql <<'SQL'
+database_checks() {
+    cat <<'SQL'
+SELECT EXISTS (SELECT FROM pg_sequence) AS has_sequences, EXISTS (SELECT FROM pg_subscription_rel WHERE srsubstate = 'd') AS has_copies \gset
+\if :has_copies
+SELECT jsonb_build_object('database', current_database(), 'subscription', subname, 'table', srrelid::regclass::text)
+FROM pg_subscription_rel JOIN pg_subscription ON oid = srsubid
+WHERE subenabled AND srsubstate = 'd' AND NOT EXISTS (SELECT FROM pg_stat_subscription WHERE (subid, relid) = (srsubid, srrelid)) LIMIT 10;
+\endif
+\if :has_sequences
 SELECT format($batch$
     SELECT jsonb_build_object('database', current_database(), 'name', seqrelid::regclass::text, 'used', round(used, 4),
         'descending', seqincrement < 0, 'table', attrelid::regclass::text, 'column', quote_ident(attname))
@@ -35,17 +43,9 @@ SELECT format($batch$
 FROM (SELECT seqrelid, row_number() OVER () / 500 AS batch FROM pg_sequence JOIN pg_class ON pg_class.oid = seqrelid
     WHERE NOT seqcycle AND relpersistence <> 't') AS numbered GROUP BY batch
 \gexec
+\endif
 SQL
 }
 
-# A connection limit of -2 marks a database whose DROP DATABASE was interrupted.
-databases=$(run_psql -c "SELECT datname FROM pg_database
-    WHERE datallowconn AND NOT datistemplate AND datconnlimit <> -2 AND position(chr(10) IN datname) = 0") || exit 0
-printf '%s\n' "$databases" | {
-    result=complete
-    while IFS= read -r PGDATABASE; do
-        export PGDATABASE
-        sequences || result=incomplete
-    done
-    echo "$result"
-}
+databases=$(run_psql -c "$database_names_sql") || exit 0
+run_psql_in_each "$databases" "$(database_checks)"

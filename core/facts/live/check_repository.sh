@@ -20,7 +20,9 @@ FROM here") || exit 0
 
 # backup.info and the manifest hold the keys of an encrypted repository. They must reach neither the output nor a command line.
 info=$(repository repo-get "backup/$stanza/backup.info" 2>/dev/null || repository repo-get "backup/$stanza/backup.info.copy") || exit 0
-newest=$(printf '%s\n' "$info" | grep -E '^[0-9]{8}-[0-9]{6}F[^=]*=[{]' | tail -n 1)
+# A backup from before a major upgrade has another database ID, and its WAL is in another directory.
+current=$(printf '%s\n' "$info" | sed -n 's/^db-id=//p')
+newest=$(printf '%s\n' "$info" | grep -E "^[0-9]{8}-[0-9]{6}F[^=]*=[{]${current:+.*\"db-id\":${current}[,\}]}" | tail -n 1)
 label=${newest%%=*}
 field() { printf '%s\n' "$newest" | sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
 printf 'backup %s\n' "$label"

@@ -5,15 +5,22 @@
 #
 # The health checks of the fact script; see facts.sh.
 . core/tools/scripts/psql_read_only.sh
+. core/facts/live/subscriptions.sh
+
+# Patroni copies a logical slot to a new replica even if it starts before that replica's first WAL. wal_status does not show that.
+oldest_wal_sql="SELECT min(('x' || substr(name, 9, 8))::bit(32)::bigint * 4294967296.0
+    + ('x' || substr(name, 17, 8))::bit(32)::bigint * pg_size_bytes(current_setting('wal_segment_size'))) FROM pg_ls_waldir() WHERE name ~ '^[0-9A-F]{24}'"
 
 # Part of live_sql, so it runs at every poll and reads only shared memory. pg_locks briefly blocks the lock manager: it is read only while a
 # session waits for a lock. VACUUM has an xmin but does not hold back the horizon.
 risks_sql="
 SELECT jsonb_build_object(
     'slots', (SELECT jsonb_agg(jsonb_build_object('name', slot_name, 'physical', slot_type = 'physical', 'active', active,
-            'lost', wal_status = 'lost', 'safe', safe_wal_size,
+            'lost', wal_status = 'lost' OR CASE WHEN slot_type = 'logical' THEN restart_lsn - '0/0' < ($oldest_wal_sql) END,
+            'safe', safe_wal_size, 'database', database,
             'retained', CASE WHEN NOT pg_is_in_recovery() THEN pg_wal_lsn_diff(pg_current_wal_lsn(), restart_lsn)::bigint END) ORDER BY slot_name)
         FROM pg_replication_slots WHERE NOT temporary),
+    'subscriptions', (SELECT jsonb_agg(subscription ORDER BY database, name) FROM ($subscriptions_sql) AS subscription),
     'prepared', (SELECT jsonb_build_object('gid', gid, 'database', database, 'seconds', extract(epoch FROM now() - prepared)::bigint)
         FROM pg_prepared_xacts ORDER BY prepared LIMIT 1),
     'idle', (SELECT jsonb_build_object('pid', pid, 'user', usename, 'seconds', extract(epoch FROM now() - state_change)::bigint)

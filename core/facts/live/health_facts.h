@@ -17,6 +17,16 @@ struct SlotFact {
     bool lost = false;            ///< invalidated: the WAL that it needs was removed
     qint64 retained = 0;          ///< bytes of WAL; 0 on a replica
     std::optional<qint64> safe{}; ///< bytes that can be written before it is invalidated; absent = no limit
+    QString database{};           ///< of a logical slot
+};
+
+/// A row of pg_subscription.
+struct SubscriptionFact {
+    QString name;
+    QString database;
+    bool enabled = false;
+    bool failing = false;      ///< on a primary: its publisher keeps a slot for it, but it receives no changes
+    bool asynchronous = false; ///< it confirms changes to its publisher before a standby has them
 };
 
 /// The oldest prepared transaction.
@@ -47,6 +57,7 @@ struct ServerRisks {
     std::optional<WaitingSession> idleInTransaction;
     std::optional<WaitingSession> lockWait;
     std::optional<HorizonFact> horizon;
+    std::vector<SubscriptionFact> subscriptions{};
 };
 
 /// A sequence without CYCLE that has used most of its range. Identifiers except the database are quoted for SQL.
@@ -57,6 +68,13 @@ struct SequenceFact {
     bool descending = false;
     QString table{}; ///< with `column`: set if a smallint or integer column receives the values
     QString column{};
+};
+
+/// A table whose initial copy has begun, and for which no worker is running.
+struct FailedTableCopy {
+    QString database;
+    QString subscription;
+    QString table;
 };
 
 /// Items that a restore needs and the repository lacks.
@@ -95,6 +113,7 @@ struct HealthFacts {
     BackupCheck backup;
     ArchiveCheck secondArchive{}; ///< the same checks of repository 2
     BackupCheck secondBackup{};
+    std::vector<FailedTableCopy> failedCopies{};
 };
 
 } // namespace howdah

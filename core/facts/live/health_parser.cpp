@@ -47,6 +47,8 @@ void addDatabaseChecks(const QByteArrayList &output, HealthFacts &health)
         const auto word = [&](const char *key) { return row.value(QLatin1String(key)).toString(); };
         for (const QJsonValue role : row.value(QLatin1String("md5")).toArray())
             health.md5Roles << role.toString();
+        if (row.contains(QLatin1String("subscription")))
+            health.failedCopies.push_back({word("database"), word("subscription"), word("table")});
         if (row.contains(QLatin1String("used")))
             health.sequences.push_back({word("database"), word("name"), row.value(QLatin1String("used")).toDouble(),
                                         row.value(QLatin1String("descending")).toBool(), word("table"),
@@ -83,8 +85,12 @@ ServerRisks parseRisks(const QJsonValue &risks)
                       row[QLatin1String("retained")].toInteger()};
         if (const QJsonValue safe = row[QLatin1String("safe")]; safe.isDouble())
             slot.safe = safe.toInteger();
+        slot.database = row[u"database"].toString();
         found.replicationSlots.push_back(slot);
     }
+    for (const QJsonValue row : risks[u"subscriptions"].toArray())
+        found.subscriptions.push_back({row[u"name"].toString(), row[u"database"].toString(), row[u"enabled"].toBool(),
+                                       row[u"failing"].toBool(), row[u"asynchronous"].toBool()});
     if (const QJsonValue row = risks[QLatin1String("prepared")]; row.isObject())
         found.prepared = PreparedFact{row[QLatin1String("gid")].toString(), row[QLatin1String("database")].toString(),
                                       row[QLatin1String("seconds")].toInteger()};

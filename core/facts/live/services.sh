@@ -123,15 +123,12 @@ SELECT jsonb_build_object(
     'archived', last_archived_wal,
     'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)
 FROM pg_stat_archiver"
-names_sql="
-SET client_encoding = 'SQL_ASCII'; -- a connection needs the bytes of the name
-SELECT datname FROM pg_database WHERE datallowconn AND NOT datistemplate AND datname <> current_database() AND position(chr(10) IN datname) = 0"
 # To know what is outdated, the server reads the files of every extension that is installed on the host: only an update asks for it.
 database_sql="
 SELECT jsonb_build_object('name', current_database(),
     'extensions', (SELECT jsonb_agg(extname ORDER BY extname) FROM pg_extension),
     'outdated', (SELECT jsonb_agg(name ORDER BY name) FROM pg_available_extensions WHERE $candidates = 1 AND installed_version <> default_version AND EXISTS (
-        SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version AND target = default_version AND path IS NOT NULL)))"
+        SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version AND target = default_version AND path IS NOT NULL)));"
 
 # What the server does; pg_current_wal_lsn() is not to be had on a replica.
 live_sql="
@@ -200,6 +197,12 @@ ask_postgres="$(cat core/facts/live/query_databases.sh)"
 live_postgres() {
     as_postgres timeout -k 1 "$((patience + 1))" sh -c "$ask_live" ask "$1" "$2" "$postgres_port" "$live_sql" "$patience" 2>&1
     case $? in 124 | 137) printf 'howdah-no-answer no answer within %s s\n' "$((patience + 1))" ;; esac
+}
+
+# SOCKET-DIRECTORY
+server_facts() {
+    as_postgres timeout -k 1 60 sh -c "$ask_postgres" ask "$psql" "$1" "$postgres_port" "$server_sql" "$wanted_databases" "$database_sql" "$patience"
+    case $? in 124 | 137) printf '\nhowdah-no-answer no answer within 60 s\n' ;; esac
 }
 
 # The statistics of HAProxy, over the first of its sockets that is there.
@@ -292,8 +295,7 @@ END
             health_checks "$dir"
             return
         fi
-        job postgres as_postgres timeout -k 1 "$((patience * 2))" sh -c "$ask_postgres" ask "$psql" "$dir" "$postgres_port" \
-            "$server_sql" "$names_sql" "$database_sql" "$patience"
+        job postgres server_facts "$dir"
         return
     done
     if [ "$live" = 1 ]; then

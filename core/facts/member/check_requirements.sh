@@ -11,6 +11,7 @@ look_for() {
     library)
         case $2 in /*) file=$2 ;; *) file=$libraries/${2#\$libdir/} ;; esac
         { [ -f "$file" ] || [ -f "$file.so" ]; } && echo yes ;;
+    edition) if [ -f "$libraries/timescaledb-tsl-$2.so" ]; then echo Community; else echo 'Apache 2'; fi ;;
     locale) has_locale "$2" && echo yes ;;
     collation) has_locale "$2" && { getconf GNU_LIBC_VERSION || echo yes; } ;;
     icu) ldd "$bin/postgres" | sed -n "s/.*libicui18n\.so\.\([0-9]*\) .*/ICU \1/p" ;;

@@ -3,8 +3,9 @@
 # shellcheck disable=SC2317,SC2329 # job calls functions by name
 #
 # The part of the fact script that collects what members are compared by (member_facts.h). Replicas have the leader's catalogs, so each member lists the
-# requirements itself and checks them on its own host. The output is lines of tab-separated fields, which requirements.cpp parses.
+# requirements itself and checks them on its own host; with many databases, see takeLeadersRequirements(). The output is lines of tab-separated fields, which requirements.cpp parses.
 . core/facts/postgres/base_settings.sh
+. core/facts/member/community_library.sh
 
 # Follows a WITH clause that defines needed(kind, name, setting, object).
 needed_sql="
@@ -46,11 +47,17 @@ UNION ALL (SELECT DISTINCT ON (lower(name)) concat_ws(chr(9), 'custom', lower(na
     WHERE name LIKE '%.%' ORDER BY lower(name), seqno DESC)
 UNION ALL SELECT concat_ws(chr(9), 'base', encode(textsend(string_agg(line || chr(10), '')), 'hex')) FROM ($base_settings_sql) AS base(line) HAVING $live = 0"
 
-# pg_stat_file, unlike pg_relation_size, does not wait for a lock on the table.
+# pg_stat_file, unlike pg_relation_size, does not wait for a lock on the table. The first query spares a plain database the time to plan the second.
 database_needs_sql="
+SELECT EXISTS (SELECT FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL) OR EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
+    OR EXISTS (SELECT FROM pg_ts_dict WHERE oid >= 16384) OR EXISTS (SELECT FROM pg_class WHERE relpersistence = 'u')
+    OR EXISTS (SELECT FROM pg_publication) AS has_needs \\gset
+\\if :has_needs
 WITH collation_used AS (SELECT * FROM pg_collation WHERE EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass AND refobjid = pg_collation.oid)),
 object(kind, name) AS (
     SELECT 'library', probin FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL
+    UNION SELECT 'library', * FROM ($community_library_sql) AS community
+    UNION SELECT 'edition', extversion FROM pg_extension WHERE extname = 'timescaledb'
     UNION SELECT 'collation', collcollate::text FROM collation_used WHERE collprovider = 'c'
     UNION SELECT 'locale', collctype::text FROM collation_used WHERE collprovider = 'c'
     UNION SELECT 'icu', 'ICU' FROM collation_used WHERE collprovider = 'i'
@@ -61,16 +68,22 @@ object(kind, name) AS (
         WHERE pg_ts_dict.oid >= 16384),
 needed AS (SELECT *, '' AS setting, 'database ' || current_database() AS object FROM object)
 $needed_sql
+UNION ALL SELECT 'publication' || chr(9) || regexp_replace(current_database() || '.' || pubname, '[[:cntrl:]]', '?', 'g') FROM pg_publication
+    WHERE EXISTS (SELECT FROM pg_get_replication_slots() WHERE datoid = (SELECT oid FROM pg_database WHERE datname = current_database()))
+UNION ALL SELECT concat_ws(chr(9), 'collation', current_database(), oid::regcollation, collversion, pg_collation_actual_version(oid)) FROM collation_used
+    WHERE CASE WHEN NOT pg_is_in_recovery() THEN collversion <> pg_collation_actual_version(oid) END
 UNION ALL SELECT 'unlogged' || chr(9) || regexp_replace(current_database() || '.' || oid::regclass, '[[:cntrl:]]', '?', 'g') FROM pg_class
 WHERE CASE WHEN relpersistence <> 'u' OR pg_is_in_recovery() THEN false
     WHEN relkind = 'r' THEN (pg_stat_file(pg_relation_filepath(oid), true)).size > 0
-    ELSE relkind = 'S' AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype IN ('a', 'i')) END"
+    ELSE relkind = 'S' AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype IN ('a', 'i')) END;
+\\endif"
 
 # SOCKET-DIRECTORY. Each requirement is checked once, however many databases use it.
 member_facts() {
     echo begin
-    as_postgres timeout -k 1 "$((patience * 2))" sh -c "$(cat core/facts/member/list_requirements.sh)" \
-        ask "$psql" "$1" "$postgres_port" "$patience" "$cluster_needs_sql" "$configuration_sql" "$database_needs_sql" |
+    if [ "$live" = 1 ]; then limit=15; else limit=60; fi
+    as_postgres timeout -k 1 "$limit" sh -c "$(cat core/facts/member/list_requirements.sh)" \
+        ask "$psql" "$1" "$postgres_port" "$patience" "$cluster_needs_sql" "$configuration_sql" "$database_needs_sql" "$wanted_databases" |
         awk -F '\t' '!seen[$1, $2, $3, $4]++' |
-        as_postgres timeout -k 1 "$((patience * 2 + 3))" sh -c "$(cat core/facts/member/check_requirements.sh)"
+        as_postgres timeout -k 1 "$((limit + 3))" sh -c "$(cat core/facts/member/check_requirements.sh)"
 }

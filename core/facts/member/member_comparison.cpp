@@ -1,5 +1,6 @@
 #include "core/facts/member/member_comparison.h"
 
+#include "core/base/sql_text.h"
 #include "core/facts/facts_text.h"
 #include "core/facts/postgres/unmet_settings.h"
 
@@ -33,7 +34,11 @@ MemberDifference missingOn(const QString &host, const Requirement &requirement)
     const QString &kind = requirement.kind;
     QString what = FactsText::tr("%1 has no writable directory %2, which %3 uses.");
     QString hint = FactsText::tr("Create the directory on %1, owned by postgres.");
-    if (kind == QLatin1String("library") || kind == QLatin1String("icu")) {
+    if (isCommunityLibrary(requirement)) {
+        what = FactsText::tr(
+            "%1 lacks TimescaleDB Community Edition (%2), so queries in %3 can return incomplete results.");
+        hint = FactsText::tr("On %1, install Timescale's own packages in the version that the database uses.");
+    } else if (kind == QLatin1String("library") || kind == QLatin1String("icu")) {
         what = FactsText::tr("%1 is missing library %2, which %3 uses.");
         hint = FactsText::tr("On %1, install the library's package in the version that the database uses.");
     } else if (kind == QLatin1String("locale") || kind == QLatin1String("collation")) {
@@ -53,6 +58,11 @@ MemberDifference missingOn(const QString &host, const Requirement &requirement)
 MemberDifference otherVersionOn(const QString &host, const Requirement &own, const QString &leader,
                                 const Requirement &leaders)
 {
+    if (own.kind == QLatin1String("edition"))
+        return {DifferenceKind::Version, own.kind, false,
+                FactsText::tr("TimescaleDB editions differ: %1 has the %2 Edition, and the leader %3 the %4 Edition.")
+                    .arg(host, own.found, leader, leaders.found),
+                FactsText::tr("Install the same TimescaleDB packages on all members.")};
     if (own.kind == QLatin1String("dictionary"))
         return {
             DifferenceKind::Version, own.name, false,
@@ -96,9 +106,28 @@ void addLeadersLibraries(const HostFacts &leader, Differences &found)
         if (!one.found.isEmpty() || !one.setting.isEmpty() || !one.name.startsWith(QLatin1String("$libdir/")))
             continue;
         found.push_back(missingOn(leader.host, one));
+        if (isCommunityLibrary(one))
+            continue;
         found.back().critical = false; // it may belong to functions that are no longer called
         found.back().hint = FactsText::tr(
             "Install that version of the extension on all members, or run ALTER EXTENSION … UPDATE in the database.");
+    }
+}
+
+void addCollationMismatches(const HostFacts &leader, Differences &found)
+{
+    for (const CollationMismatch &one : leader.member->collations) {
+        const bool isDefault = one.collation.isEmpty();
+        const QString refresh =
+            isDefault ? QStringLiteral("ALTER DATABASE %1 REFRESH COLLATION VERSION").arg(sqlIdentifier(one.database))
+                      : QStringLiteral("ALTER COLLATION %1 REFRESH VERSION").arg(one.collation);
+        found.push_back({DifferenceKind::Collation, one.database + QLatin1Char('/') + one.collation, false,
+                         FactsText::tr("Database %1 was built with version %2 of collation %3, but %4 has version %5, "
+                                       "so its indexes on text may return wrong results.")
+                             .arg(one.database, one.recorded, isDefault ? QStringLiteral("default") : one.collation,
+                                  leader.host, one.actual),
+                         FactsText::tr("In that database, run: REINDEX DATABASE CONCURRENTLY %1; %2.")
+                             .arg(sqlIdentifier(one.database), refresh)});
     }
 }
 
@@ -265,7 +294,7 @@ void compareRepositoryAccess(const HostFacts &member, const HostFacts &leader, D
 std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const HostFacts &leader)
 {
     Differences found;
-    if (member.member && member.settings && !member.member->complete)
+    if (member.member && member.settings && !member.member->complete && !member.member->skipped)
         found.push_back(
             {DifferenceKind::Unknown,
              {},
@@ -274,8 +303,10 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
                  .arg(member.host),
              FactsText::tr("Check that the user postgres can connect to every database on %1.").arg(member.host)});
     if (member.host == leader.host) {
-        if (leader.member)
+        if (leader.member) {
             addLeadersLibraries(leader, found);
+            addCollationMismatches(leader, found);
+        }
         return found;
     }
     // member.sh never reports an empty pg_ident.conf.
@@ -291,6 +322,11 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
         compareIdentMaps(member, leader, found);
     compareRepositoryAccess(member, leader, found);
     return found;
+}
+
+bool isCommunityLibrary(const Requirement &requirement)
+{
+    return requirement.name.startsWith(QLatin1String("$libdir/timescaledb-tsl-"));
 }
 
 HostFacts withRequirements(HostFacts facts, std::vector<Requirement> probed)

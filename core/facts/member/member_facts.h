@@ -17,6 +17,15 @@ struct Requirement {
     QString setting;  ///< the parameter that refers to it, if any
     QString object{}; ///< otherwise the database, tablespace or slot that uses it: "database shop"
     QString found{};  ///< "" = missing on this host; otherwise "yes", a version or a checksum
+    bool operator==(const Requirement &) const = default;
+};
+
+/// A collation whose library has another version than the one that its indexes were built with.
+struct CollationMismatch {
+    QString database;
+    QString collation; ///< quoted for SQL; "" = the database's default
+    QString recorded;
+    QString actual;
 };
 
 /// What a running server needs from its host, and the part of its configuration that pg_settings does not show.
@@ -28,11 +37,17 @@ struct MemberFacts {
     Secret identFile{};                      ///< pg_ident.conf
     QStringList usedMaps{};                  ///< user name maps that pg_hba.conf refers to
     std::optional<Secret> baseSettings{};    ///< the settings as one file, for an adoption; absent in live polls
+    bool isPrimary = false;
+    /// It has many databases, and none was read: it is a replica, which can check the leader's list instead, or they were not requested.
+    bool skipped = false;
+    QString binDir{};
+    QStringList publications{};                  ///< "DATABASE.NAME", in databases that have a logical slot
+    std::vector<CollationMismatch> collations{}; ///< primary only
 };
 
 /// One result of comparing a member with the leader (member_comparison.h).
 struct MemberDifference {
-    enum class Kind { Missing, Version, Archive, Setting, IdentMap, Repository, Unknown };
+    enum class Kind { Missing, Version, Archive, Setting, IdentMap, Repository, Unknown, Collation };
     Kind kind = Kind::Unknown;
     QString subject;       ///< identifies it among the member's differences
     bool critical = false; ///< queries, logins or archiving fail when the leader changes

@@ -4,6 +4,8 @@
 #include "core/facts/sections.h"
 #include "core/tools/host_script.h"
 
+#include <algorithm>
+
 namespace howdah {
 
 namespace {
@@ -43,6 +45,16 @@ std::optional<MemberFacts> parseMemberFacts(const QByteArray &output)
             facts.baseSettings = Secret(QByteArray::fromHex(fields.value(1)));
         else if (tag == "complete")
             facts.complete = true;
+        else if (tag == "skipped")
+            facts.skipped = true;
+        else if (tag == "primary")
+            facts.isPrimary = true;
+        else if (tag == "programs")
+            facts.binDir = field(1);
+        else if (tag == "publication")
+            facts.publications << field(1);
+        else if (tag == "collation")
+            facts.collations.push_back({field(1), field(2), field(3), field(4)});
     }
     facts.unloggedTables.sort();
     return facts;
@@ -73,6 +85,25 @@ Result<std::vector<Requirement>> probeRequirements(const std::vector<Requirement
             FactsText::tr("could not check the libraries, locales, dictionaries and paths that the leader uses"), {},
             text(output->err).trimmed());
     return results;
+}
+
+void takeLeadersRequirements(MemberFacts &replica, const MemberFacts &leader, Transport &transport,
+                             const std::stop_token &stop)
+{
+    if (!replica.skipped || replica.isPrimary || leader.skipped)
+        return;
+    std::vector<Requirement> wanted = leader.requirements;
+    std::erase_if(wanted, [&](const Requirement &one) {
+        return !one.object.startsWith(QLatin1String("database "))
+               || std::ranges::any_of(replica.requirements, [&](const Requirement &own) {
+                      return own.kind == one.kind && own.name == one.name;
+                  });
+    });
+    const Result<std::vector<Requirement>> probed = probeRequirements(wanted, replica.binDir, transport, stop);
+    replica.skipped = false;
+    replica.complete = probed.has_value();
+    if (probed)
+        replica.requirements.insert(replica.requirements.end(), probed->begin(), probed->end());
 }
 
 Command verifyRequirements(const std::vector<Requirement> &requirements, const QString &binDir)

@@ -18,6 +18,10 @@ namespace howdah {
                                                                  const QString &binDir, Transport &transport,
                                                                  const std::stop_token &stop);
 
+/// Completes the facts of a replica that has skipped its databases, by checking the leader's list on its host.
+void takeLeadersRequirements(MemberFacts &replica, const MemberFacts &leader, Transport &transport,
+                             const std::stop_token &stop);
+
 /// The same check as a command of a plan. It fails, and names what is missing, unless all are met.
 [[nodiscard]] Command verifyRequirements(const std::vector<Requirement> &requirements, const QString &binDir);
 

@@ -38,7 +38,7 @@ PostgresFacts serverFacts(const QJsonObject &server)
     for (const QJsonValue &value : databases) {
         const QJsonObject database = value.toObject();
         facts.databases.push_back(
-            {database.value(QLatin1String("name")).toString(), database.value(QLatin1String("owner")).toString(), {}});
+            {database.value(QLatin1String("name")).toString(), database.value(QLatin1String("owner")).toString()});
     }
     return facts;
 }
@@ -94,23 +94,18 @@ ControlData controlData(const QByteArray &version, const QByteArray &output)
 
 } // namespace
 
-Result<std::optional<PostgresFacts>> parsePostgres(const QByteArray &body)
+Observed<PostgresFacts> parsePostgres(const QByteArray &body)
 {
     QByteArrayList answers = lines(body);
-    if (answers.size() < 2 || answers.last() != "complete")
-        return std::optional<PostgresFacts>();
-    answers.removeLast();
+    if (answers.isEmpty())
+        return {};
     const Result<QJsonObject> server = parseJsonObject("postgres", answers.takeFirst());
     if (!server)
-        return fail(server.error());
+        return Observed<PostgresFacts>::unread(noAnswerIn(body).value_or(server.error().what));
     PostgresFacts facts = serverFacts(*server);
-    for (const QByteArray &line : answers) {
-        const Result<QJsonObject> database = parseJsonObject("postgres", line);
-        if (!database)
-            return fail(database.error());
-        addExtensions(*database, facts);
-    }
-    return std::optional(std::move(facts));
+    for (const QByteArray &line : answers)
+        addExtensions(parseJsonObject("postgres", line).value_or(QJsonObject()), facts);
+    return facts;
 }
 
 Result<QMap<QString, ControlData>> parseControlData(const QByteArray &body)

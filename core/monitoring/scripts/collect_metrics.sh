@@ -10,6 +10,7 @@
 . core/tools/scripts/pgbackrest.sh
 . core/tools/scripts/patroni_python.sh
 . core/tools/scripts/pooler_figures.sh
+. core/facts/live/subscriptions.sh
 directory=$1 cluster=$2 port=$3 bin_directory=$4 members=$5 test_state=$6 location1=$7 location2=$8 certificates=$9
 poolers=${10} virtual_ip=${11} keepalived=${12} speed=${13-}
 as_postgres='setpriv --reuid=postgres --regid=postgres --init-groups'
@@ -23,6 +24,8 @@ member AS (SELECT name, count(r.pid) > 0 AS streams, max(greatest(lsn - replay_l
     LEFT JOIN pg_stat_replication r ON application_name = name AND state = 'streaming' GROUP BY name),
 waiting AS (SELECT count(*) AS files, min(modification) AS since FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready'),
 client AS (SELECT * FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()),
+subscription AS ($subscriptions_sql),
+patroni (config) AS (SELECT pg_read_file('patroni.dynamic.json', 0, 1048576, true)::jsonb),
 fact (metric, label, text, value) AS (
     SELECT 'in_recovery', '', '', standby::int::numeric FROM server
     UNION ALL SELECT 'standby_streaming', 'standby', name, streams::int FROM member
@@ -36,6 +39,10 @@ fact (metric, label, text, value) AS (
     UNION ALL SELECT 'slot_active', 'slot', slot_name::text, active::int FROM pg_replication_slots
     UNION ALL SELECT 'slot_lost', 'slot', slot_name::text, (to_jsonb(s) ->> 'wal_status' = 'lost')::int FROM pg_replication_slots s
     UNION ALL SELECT 'slot_retained_bytes', 'slot', slot_name::text, greatest(lsn - restart_lsn, 0) FROM pg_replication_slots, server
+    UNION ALL SELECT 'slot_withheld', 'slot', key, 1 FROM patroni, jsonb_each(config -> 'withheld_slots')
+        WHERE value ? 'plugin' AND config -> 'slots' -> key ? 'plugin' IS NOT TRUE
+    UNION ALL SELECT 'subscription_failing', 'subscription', database || '.' || name, failing::int FROM subscription
+    UNION ALL SELECT 'subscription_asynchronous', 'subscription', database || '.' || name, asynchronous::int FROM subscription WHERE enabled
     UNION ALL SELECT 'xid_age', 'database', datname::text, age(datfrozenxid) FROM pg_database
     UNION ALL SELECT 'multixact_age', 'database', datname::text, mxid_age(datminmxid) FROM pg_database
     UNION ALL SELECT 'checksum_failures', '', '', sum(checksum_failures) FROM pg_stat_database

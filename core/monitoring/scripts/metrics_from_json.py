@@ -1,7 +1,7 @@
 """Prints Prometheus metrics for collect_metrics.sh.
 
 backup NUMBER: from the output of `pgbackrest info --output=json` on stdin.
-restore-test STATE LOCATION...: from the records that restore_test_record.py keeps in the directory STATE.
+restore-test STATE LOCATION...: from the records that howdah.restore_test.record keeps in the directory STATE.
 """
 
 import json

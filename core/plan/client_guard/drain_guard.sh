@@ -6,10 +6,9 @@ read -r pooler_directory <&3
 read -r pooler_port <&3
 
 # Closes each server connection of the replica pooler when its transaction ends.
-reconnect_pooler() {
+reconnect_readers() {
     [ -d "$pooler_directory" ] || return 0
-    await_server_logins "$pooler_directory" "$pooler_port"
-    pooler_admin "$pooler_directory" "$pooler_port" 3 RECONNECT || :
+    reconnect_pooler "$pooler_directory" "$pooler_port" || :
 }
 
 # The seventh field is the administrative state.
@@ -24,7 +23,7 @@ if [ "$action" = undo ]; then
             sleep 1
         done
         read_servers
-        ! has_server 'proxy == "fallback" && sessions > 0' || reconnect_pooler
+        ! has_server 'proxy == "fallback" && sessions > 0' || reconnect_readers
     fi
     : >"$dir/ended"
     exit 0
@@ -49,7 +48,7 @@ if [ "$(servers_where 'proxy == "replicas" && name != member && status ~ /^UP/' 
 fi
 : >"$dir/drained"
 haproxy_command "$socket" "set server replicas/$member state drain"
-is_leader || reconnect_pooler
+is_leader || reconnect_readers
 announce_start
 
 until is_released; do

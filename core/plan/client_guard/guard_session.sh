@@ -33,15 +33,3 @@ servers_where() {
         name != "FRONTEND" && name != "BACKEND" && ('"$1"') { print name }'
 }
 has_server() { [ -n "$(servers_where "$@")" ]; }
-
-# SOCKET-DIRECTORY PORT: PAUSE and RECONNECT close a server connection that is logging in. PgBouncer counts that as a failed login, and disconnects
-# the clients that send a query before the next login succeeds.
-await_server_logins() {
-    for _ in 1 2 3 4 5 6 7 8 9 10; do
-        pooler_admin "$1" "$2" 2 'SHOW POOLS' 2>/dev/null | awk -F'|' '
-            NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
-            $at["sv_login"] > 0 { found = 1 }
-            END { exit !found }' || return 0
-        sleep 0.1
-    done
-}

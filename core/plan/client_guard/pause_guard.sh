@@ -41,8 +41,10 @@ pause() {
 }
 
 # Status 1: it is not paused any more. Without its socket it has stopped. Otherwise the marker stays, for another attempt when the guard stops.
+# RECONNECT makes the pools forget the version and the state of the former server.
 send_resume() {
     status=0
+    pooler_admin "$1" "$2" 2 RECONNECT || :
     pooler_admin "$1" "$2" 2 RESUME || status=$?
     [ "$status" -le 1 ] || [ ! -e "$1/.s.PGSQL.$2" ]
 }

@@ -46,8 +46,9 @@ std::optional<bool> opensItsRole(const Project &project, const ClusterFacts &fac
 {
     for (const PasswordRole &account : passwordRoles(project)) {
         for (const HostFacts &host : facts) {
-            if (account.secret == name && host.postgres && host.postgres->passwords.contains(account.role))
-                return opensRole(value, account.role, host.postgres->passwords.value(account.role));
+            if (const PostgresFacts *server = host.postgres.found();
+                account.secret == name && server != nullptr && server->passwords.contains(account.role))
+                return opensRole(value, account.role, server->passwords.value(account.role));
         }
     }
     return std::nullopt;

@@ -68,6 +68,12 @@ void checkValue(const Project &project, const QString &name, const QString &valu
                          Text::tr("Remove the line."));
     else
         checkReadable(project, name, value, findings);
+    static const QRegularExpression nonZero(QStringLiteral("[1-9]"));
+    if (name == QLatin1String("recovery_min_apply_delay") && value.contains(nonZero))
+        findings.warning(
+            "parameter-unsafe", field,
+            Text::tr("recovery_min_apply_delay delays every replica, and with it every failover"),
+            Text::tr("Remove the line. To delay one replica, tag it nofailover and use ALTER SYSTEM there."));
 }
 
 } // namespace

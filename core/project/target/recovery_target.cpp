@@ -79,6 +79,7 @@ Result<RecoveryTarget> parseRecoveryTarget(TargetKind kind, const QString &text,
 {
     switch (kind) {
     case TargetKind::Latest: return RecoveryTarget{};
+    case TargetKind::BeforeDrop: return RecoveryTarget{kind};
     case TargetKind::Lsn: return parseLsnTarget(text.trimmed());
     case TargetKind::Xid: return parseXidTarget(text.trimmed());
     case TargetKind::Name: return parseNameTarget(text);
@@ -102,6 +103,7 @@ QString describe(const RecoveryTarget &target)
         return (target.exclusive ? TargetText::tr("the point just before transaction %1")
                                  : TargetText::tr("transaction %1"))
             .arg(target.value);
+    case TargetKind::BeforeDrop: return TargetText::tr("the point just before the last DROP or TRUNCATE");
     case TargetKind::Name: return TargetText::tr("restore point \"%1\"").arg(target.value);
     case TargetKind::Backup: return TargetText::tr("the end of backup %1").arg(target.value);
     case TargetKind::Time: break;
@@ -113,6 +115,7 @@ QString name(TargetKind kind)
 {
     switch (kind) {
     case TargetKind::Latest: return QStringLiteral("latest");
+    case TargetKind::BeforeDrop: return QStringLiteral("before-drop");
     case TargetKind::Lsn: return QStringLiteral("lsn");
     case TargetKind::Xid: return QStringLiteral("xid");
     case TargetKind::Name: return QStringLiteral("name");
@@ -126,7 +129,7 @@ QString fileNamePart(const RecoveryTarget &target)
 {
     if (target.kind == TargetKind::Time)
         return targetTime(target).toUTC().toString(QStringLiteral("yyyyMMddTHHmmss.zzz"));
-    if (target.kind == TargetKind::Latest)
+    if (target.kind == TargetKind::Latest || target.kind == TargetKind::BeforeDrop)
         return name(target.kind);
     static const QRegularExpression unsafe(QStringLiteral("[^A-Za-z0-9_-]"));
     QString part = QString(target.value).replace(unsafe, QStringLiteral("_"));

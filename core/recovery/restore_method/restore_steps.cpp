@@ -70,6 +70,9 @@ private:
     void swap()
     {
         const QString &on = order_.on;
+        if (members_.hasDeclaredSlots)
+            add(RecoveryAct::WithholdSlots, on, Words::tr("Withhold the logical replication slots"),
+                Words::tr("their consumers would skip new rows without an error"));
         for (const QString &name : std::as_const(others_))
             add(RecoveryAct::PutDataAside, name, Words::tr("Rename the data directory on %1").arg(name),
                 order_.inPlace

@@ -9,6 +9,7 @@ struct RestoreMembers {
     QString leader;
     QStringList replicas;        ///< without RestoreOrder::on
     QMap<QString, QString> data; ///< member → data directory
+    bool hasDeclaredSlots = false;
 };
 
 /// The steps of a restore, in order. The first one runs on the leader.

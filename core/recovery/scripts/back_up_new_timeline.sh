@@ -1,9 +1,11 @@
 # shellcheck shell=sh
-# STANZA DAMAGED-FILE [full]: takes a differential backup, or a full one if the restore has skipped a damaged backup.
+# STANZA PORT DAMAGED-FILE [full]: takes a differential backup, or a full one if the restore has skipped a damaged backup.
 # --delta compares checksums, because the restore has set the timestamps of the files back.
+. core/tools/scripts/maintenance_session.sh
 . core/tools/scripts/pgbackrest.sh
 . core/tools/scripts/repositories.sh
-stanza=$1 damaged=$2 kind=${3:-diff}
+stanza=$1 damaged=$3 kind=${4:-diff}
+maintenance_session /var/run/postgresql "$2"
 [ ! -e "$damaged" ] || kind=full
 back_up() { run_pgbackrest "$stanza" "$@" --type="$kind" --delta --no-expire-auto backup; }
 

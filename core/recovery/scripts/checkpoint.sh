@@ -3,5 +3,5 @@
 . core/tools/scripts/find_psql.sh
 . core/tools/scripts/psql.sh
 find_psql "$2"
-psql_session /var/run/postgresql "$1" statement_timeout=0
+psql_session /var/run/postgresql "$1"
 run_psql -c CHECKPOINT

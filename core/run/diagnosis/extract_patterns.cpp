@@ -18,6 +18,16 @@ constexpr FailurePattern ofExtract[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 does not exist at the recovery target"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Check the name and the schema, or choose a target at which it still existed.")},
+    {"extract-no-drop", u"^howdah-error extract-no-drop (\\S+) (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "no transaction since backup %1 has dropped or truncated %2"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Diagnosis",
+         "Check the database, the schema and the name that the table had when it was dropped. If its rows were "
+         "deleted, or its database was dropped, choose a time as the recovery target.")},
+    {"extract-no-drop", u"^howdah-error extract-drop-unreadable (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the search for the DROP or TRUNCATE cannot examine WAL segment %1: it is "
+                                            "missing or damaged, or the catalogs cannot be read at one of its commits"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Choose a time as the recovery target, or use the other repository.")},
     {"extract-not-table", u"^howdah-error extract-hypertable (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is a TimescaleDB hypertable, which pg_dump cannot dump by itself"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Recover the whole database under a new name.")},

@@ -31,7 +31,7 @@ QString silentService(const Project &project, const HostFacts &host)
         return QStringLiteral("etcd");
     if (runs(ClusterPaths(project.cluster).patroniUnit(), project.patroni.restPort) && !host.patroni)
         return QStringLiteral("Patroni");
-    if (saysRunning(host) && host.isListening(project.postgres.port) && !host.postgres)
+    if (saysRunning(host) && host.isListening(project.postgres.port) && host.postgres.found() == nullptr)
         return QStringLiteral("PostgreSQL");
     return {};
 }

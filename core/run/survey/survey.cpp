@@ -1,10 +1,12 @@
 #include "core/run/survey/survey.h"
 
 #include "core/facts/gather.h"
+#include "core/facts/member/requirements.h"
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
 #include "core/run/survey/watch.h"
 
+#include <algorithm>
 #include <mutex>
 #include <thread>
 
@@ -27,6 +29,31 @@ Result<std::shared_ptr<Transport>> connected(const HostAddress &address, const T
     if (!transport)
         return fail(transport.error());
     return std::shared_ptr<Transport>(std::move(*transport));
+}
+
+/// With many databases, only the leader reads them, and only on request. A new member must be checked against them in any case.
+void completeMemberFacts(const Project &project, Survey &found, const std::stop_token &stop)
+{
+    const auto leader = std::ranges::find_if(
+        found.facts, [](const HostFacts &facts) { return facts.member && facts.member->isPrimary; });
+    if (leader == found.facts.end())
+        return;
+    const bool hasNewMember = std::ranges::any_of(project.withRole(Role::Postgres), [&](const Host *host) {
+        return found.facts.contains(host->name) && found.facts[host->name].control.isEmpty();
+    });
+    if (leader->member->skipped && hasNewMember) {
+        FactRequest request = watchRequest(project, *project.findHost(leader->host), Look::Services);
+        request.settings = true;
+        const Result<HostFacts> again = gatherFacts(leader->host, request, *found.transports[leader->host], stop);
+        if (again && again->member && again->member->complete)
+            leader->member->requirements = again->member->requirements;
+        else
+            leader->member->skipped = false; // so it is reported as incomplete
+    }
+    for (HostFacts &facts : found.facts) {
+        if (facts.member)
+            takeLeadersRequirements(*facts.member, *leader->member, *found.transports[facts.host], stop);
+    }
 }
 
 } // namespace
@@ -68,6 +95,8 @@ Survey survey(const Project &project, const TransportFactory &connect, const Tra
                               : options.live  ? watchRequest(project, host, Look::Repository)
                                               : factRequest(project, host);
         request.candidates = options.candidates;
+        if (options.candidates)
+            request.databases.reset();
         request.timeSync = options.timeSync;
         request.upgrades = request.upgrades || options.candidates;
         Result<HostFacts> facts =
@@ -90,6 +119,7 @@ Survey survey(const Project &project, const TransportFactory &connect, const Tra
         for (const Host &host : project.hosts)
             threads.emplace_back([&ask, &host] { ask(host); });
     }
+    completeMemberFacts(project, collected.result, stop);
     return std::move(collected.result);
 }
 

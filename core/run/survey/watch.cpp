@@ -2,6 +2,7 @@
 
 #include "core/facts/gather.h"
 #include "core/facts/host/haproxy_instance.h"
+#include "core/facts/member/requirements.h"
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -184,6 +185,8 @@ Look ClusterWatch::nextLook(const Host &host, Talk &talk)
         talk.wholeLooks = 0;
         talk.healthDue = {};
     }
+    if (talk.leaderList >= 0 && talk.wholeLooks > 0 && std::exchange(talk.leaderList, leaderLists_) != leaderLists_)
+        talk.wholeLooks = 0;
     if (!isWished && host.has(Role::Postgres) && talk.servicesAsked && now - *talk.servicesAsked < apart)
         return Look::Patroni;
     talk.servicesAsked = now;
@@ -210,6 +213,7 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     Result<HostFacts> facts = gatherFacts(host.name, request, *talk.transport, stop);
     if (!facts)
         return facts;
+    shareRequirements(*facts, talk, stop);
     if (facts->live)
         talk.isReplica = facts->live->inRecovery;
     QJsonArray lists;
@@ -223,6 +227,22 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     if (facts->health)
         talk.healthDue = now + options_.healthChecks;
     return facts;
+}
+
+void ClusterWatch::shareRequirements(HostFacts &facts, Talk &talk, const std::stop_token &stop)
+{
+    if (!facts.member)
+        return;
+    std::unique_lock lock(paceMutex_);
+    if (facts.member->isPrimary && (leaderLists_ == 0 || facts.member->requirements != leader_.requirements)) {
+        leader_ = *facts.member;
+        ++leaderLists_;
+    }
+    talk.leaderList = facts.member->skipped ? leaderLists_ : -1; // -1: it does not depend on the leader's list
+    const MemberFacts leader = leader_;
+    lock.unlock();
+    if (talk.leaderList > 0)
+        takeLeadersRequirements(*facts.member, leader, *talk.transport, stop);
 }
 
 void ClusterWatch::watch(const Host &host, const std::stop_token &stop)

@@ -85,12 +85,14 @@ private:
         std::chrono::steady_clock::time_point healthDue;
         QJsonValue backups; // as last listed
         bool isReplica = false;
-        int request = 0; // the last of runOnMembers() that was served
+        int request = 0;    // the last of runOnMembers() that was served
+        int leaderList = 0; // the last version of leader_ that was followed
     };
 
     void watch(const Host &host, const std::stop_token &stop);
     [[nodiscard]] Look nextLook(const Host &host, Talk &talk);
     [[nodiscard]] Result<HostFacts> ask(const Host &host, Look look, Talk &talk, const std::stop_token &stop);
+    void shareRequirements(HostFacts &facts, Talk &talk, const std::stop_token &stop);
     void serveRequest(Talk &talk, const std::stop_token &stop);
     [[nodiscard]] bool pause(const Host &host, const Talk &talk, std::chrono::milliseconds atLeast,
                              const std::stop_token &stop);
@@ -104,6 +106,8 @@ private:
     std::condition_variable_any paceChanges_;
     bool hurried_ = false;
     std::optional<std::pair<Command, OutputHandler>> request_;
+    MemberFacts leader_;                // for replicas that skip their databases
+    int leaderLists_ = 0;               // how often its requirements have changed
     int requests_ = 0;                  // how often runOnMembers() was called
     int wishes_ = 0;                    // how often lookAgain() was called
     std::vector<std::jthread> threads_; // last: they end first

@@ -6,7 +6,8 @@
 psql_read_only_session() {
     psql_host=$1 psql_port=$2 psql_seconds=$3
     shift 3
-    psql_session "$psql_host" "$psql_port" "statement_timeout=${psql_seconds}s" default_transaction_read_only=on "$@"
+    PGOPTIONS=$session_options # maintenance_session reads from the data disk, which may hang
+    psql_connection "$psql_host" "$psql_port" "statement_timeout=${psql_seconds}s" default_transaction_read_only=on "$@"
     export PGUSER=postgres PGREQUIREPEER=postgres PGCONNECT_TIMEOUT="$psql_seconds" PGAPPNAME=howdah
     unset PGPASSFILE PGPASSWORD PGSSLMODE PGTARGETSESSIONATTRS
 }

@@ -1,6 +1,8 @@
 #include "core/workflow/copies/kept_copy_workflow.h"
 
 #include "core/cluster/operation/operation_parts.h"
+#include "core/plan/context.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
@@ -87,10 +89,16 @@ Change KeptCopyWorkflow::change(const Project &project) const
     using namespace std::chrono_literals;
     Change change{title(), {}, {}, {}, {}};
     if (action_ == Action::Open) {
+        const QJsonObject order{{QStringLiteral("copy"), copy_.path()},
+                                {QStringLiteral("bin"), project.packages.repository.binDir},
+                                {QStringLiteral("port"), project.postgres.port},
+                                {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
+                                {QStringLiteral("socket"), QStringLiteral("/run/") + copy_.unit()}};
         change.commands = {
             Command::script(hostScript("open_copy.sh"),
-                            {copy_.data, copy_.suffix, copy_.unit(), QString::number(project.postgres.port),
-                             project.packages.repository.binDir, QString::number(hours_ * 3600)})
+                            QStringList{copy_.data, copy_.suffix, copy_.unit(), QString::number(project.postgres.port),
+                                        project.packages.repository.binDir, QString::number(hours_ * 3600)}
+                                + hostProgramArguments("server.print_settings", order))
                 .within(30min)
                 .shownAs(QStringLiteral("systemd-run --unit=%1 postgres -D %2").arg(copy_.unit(), copy_.path()))};
     } else if (action_ == Action::Close) {

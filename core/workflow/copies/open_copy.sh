@@ -1,11 +1,13 @@
 # shellcheck shell=sh
-# DATA SUFFIX UNIT PORT BIN-DIRECTORY SECONDS: starts a read-only server on the copy DATA+SUFFIX, with its socket in /run/UNIT.
+# DATA SUFFIX UNIT PORT BIN-DIRECTORY SECONDS PROGRAM…: starts a read-only server on the copy DATA+SUFFIX, with its socket in /run/UNIT.
 #
 # The server is a standby without a source of WAL, so it writes no WAL and starts no timeline, and the copy stays usable. The unit has no network,
-# and can write only to the copy and its parts.
+# and can write only to the copy and its parts. PROGRAM is howdah.server.print_settings; later options override its settings.
+. core/programs/call_program.sh
 . core/tools/scripts/data_layout.sh
 . core/workflow/copies/copy_state.sh
 data=$1 suffix=$2 copy=$1$2 unit=$3 port=$4 custom_bin=$5 seconds=$6
+shift 6
 socket=/run/$unit
 as_postgres() { runuser -u postgres -- env -C / LC_ALL=C "$@"; }
 control_value() { printf '%s\n' "$control" | sed -n "s/^$1: *//p"; }
@@ -13,25 +15,24 @@ control_value() { printf '%s\n' "$control" | sed -n "s/^$1: *//p"; }
 start_server() {
     refuse_shared_parts "$data" "$suffix"
     control=$(as_postgres "$bin/pg_controldata" "$copy")
-    set -- --data_directory="$copy" --hba_file="$socket/pg_hba.conf" --ident_file=/dev/null --external_pid_file="$socket/pid" --unix_socket_directories="$socket" \
-        --listen_addresses= --ssl=off --huge_pages=off --shared_buffers=128MB --logging_collector=off --log_destination=stderr --lc_messages=C \
+    install -d -m 700 -o postgres "$socket"
+    settings=$(cd / && call_program "$@")
+    # shellcheck disable=SC2086 # no setting has a blank
+    set -- $settings --data_directory="$copy" \
         --archive_mode=always --archive_command= --restore_command= --archive_cleanup_command= --recovery_end_command= --primary_conninfo= \
         --primary_slot_name= --recovery_target= --recovery_target_time= --recovery_target_lsn= --recovery_target_xid= --recovery_target_name= \
-        --recovery_target_timeline=latest --recovery_min_apply_delay=0 --synchronous_standby_names= --max_logical_replication_workers=0 \
+        --recovery_target_timeline=latest --recovery_min_apply_delay=0 \
         --hot_standby=on --autovacuum=off --default_transaction_read_only=on --temp_file_limit=1GB
-    if [ "$version" -ge 15 ]; then set -- "$@" --archive_library=; else set -- "$@" --stats_temp_directory=pg_stat_tmp; fi
+    [ "$version" -ge 15 ] || set -- "$@" --stats_temp_directory=pg_stat_tmp
 
     # Our own standby.signal has content, so that one left by a power failure is recognized.
     cleanup=/bin/true
-    if [ "$(control_value 'Database cluster state')" = 'shut down' ] && [ "${suffix#.before-}" != "$suffix" ] &&
-        [ -n "$(find "$copy/base" "$copy"/pg_tblspc/*/ -name '*_init' -print -quit 2>/dev/null)" ]; then
-        # A standby would empty the unlogged tables, which no backup has.
-        set -- "$@" --max_worker_processes=0
-    else
+    # A standby would empty the unlogged tables, which no backup has.
+    if [ "$(control_value 'Database cluster state')" != 'shut down' ] || [ "${suffix#.before-}" = "$suffix" ] ||
+        [ -z "$(find "$copy/base" "$copy"/pg_tblspc/*/ -name '*_init' -print -quit 2>/dev/null)" ]; then
         set -- "$@" --max_connections="$(control_value 'max_connections setting')" --max_wal_senders="$(control_value 'max_wal_senders setting')" \
             --max_worker_processes="$(control_value 'max_worker_processes setting')" \
-            --max_prepared_transactions="$(control_value 'max_prepared_xacts setting')" \
-            --max_locks_per_transaction="$(control_value 'max_locks_per_xact setting')"
+            --max_prepared_transactions="$(control_value 'max_prepared_xacts setting')"
         if [ ! -e "$copy/standby.signal" ] || [ -s "$copy/standby.signal" ]; then
             echo howdah | as_postgres tee "$copy/standby.signal" >/dev/null
             cleanup='/bin/rm -f standby.signal'
@@ -39,8 +40,6 @@ start_server() {
     fi
 
     writable=$({ printf '%s\n' "$copy" && data_parts "$copy"; } | sed 's/.*/"&"/' | tr '\n' ' ')
-    install -d -m 700 -o postgres "$socket"
-    echo 'local all postgres trust' | as_postgres tee "$socket/pg_hba.conf" >/dev/null
     systemd-run --quiet --collect --unit="$unit" --description="Howdah: read-only server on $copy" --property=User=postgres \
         --property=RuntimeMaxSec="$seconds" --property=KillSignal=SIGINT --property=KillMode=mixed --property=TimeoutStopSec=300 \
         --property=WorkingDirectory="$copy" --property=ExecStopPost="$cleanup" --property=RuntimeDirectory="$unit" --property=RuntimeDirectoryMode=0700 \
@@ -56,7 +55,7 @@ for bin in "$custom_bin" "/usr/lib/postgresql/$version/bin" "/usr/pgsql-$version
     if [ -n "$bin" ] && [ -x "$bin/postgres" ]; then break; fi
 done
 since=$(date +%s)
-[ "$state" = open ] || start_server
+[ "$state" = open ] || start_server "$@"
 
 # The command's time limit and the unit's bound the wait.
 until as_postgres "$bin/pg_isready" -q -h "$socket" -p "$port"; do

@@ -3,6 +3,7 @@
 #include "core/cluster/alerts/alerts.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/plan/context.h"
@@ -240,10 +241,7 @@ OperationForecast drillForecast(const Drill &drill, const Snapshot &snapshot, co
     if (needsMoreSynchronousStandbys(status))
         forecast.effects << WorkflowText::tr("For that switchover, synchronous_node_count is raised temporarily, so "
                                              "commits wait for every replica.");
-    if (const QStringList left = memberOf(status, status.leader)->ownSlots; !left.isEmpty())
-        forecast.effects << WorkflowText::tr("These logical replication slots do not move to the new leader, and may "
-                                             "have to be recreated: %1.")
-                                .arg(left.join(QStringLiteral(", ")));
+    forecast.effects += drill.isCrash ? logicalEffectsOfFailover(status.logical) : logicalEffectsOfSwitchover(status);
     addPromotionEffects(forecast, drill.isCrash ? QString() : drill.candidate, status);
     return forecast;
 }

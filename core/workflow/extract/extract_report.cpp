@@ -1,5 +1,6 @@
 #include "core/workflow/extract/extract_report.h"
 
+#include "core/base/moment.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QJsonArray>
@@ -20,6 +21,9 @@ QStringList extractNotes(const QJsonObject &json)
     };
     add("unlogged", WorkflowText::tr("These tables are empty, because backups do not contain unlogged tables: %1."));
     add("parents", WorkflowText::tr("The table is not attached to its former parent: %1."));
+    add("reordered",
+        WorkflowText::tr(
+            "In these tables, the inherited columns now come first, which changes the result of SELECT *: %1."));
     add("omitted", WorkflowText::tr("These triggers, rules and foreign keys were not recovered: %1."));
     add("subscriptions", WorkflowText::tr("These subscriptions were not recovered: %1."));
     if (const int jobs = json[QLatin1String("paused_jobs")].toInt(); jobs > 0)
@@ -60,11 +64,34 @@ std::optional<ExtractReport> parseExtractReport(const QByteArray &output)
                          extractNotes(json)};
 }
 
+void addDrops(ExtractReport &report, const std::vector<TableDrop> &drops)
+{
+    QStringList sentences;
+    for (const TableDrop &drop : drops) {
+        const QString sentence =
+            sentences.isEmpty()
+                ? WorkflowText::tr("The table is as it was just before the %1 that transaction %2 committed at %3.")
+                : WorkflowText::tr(
+                    "An earlier %1 was committed by transaction %2 at %3. To recover the table as it was before that, "
+                    "stop just before that transaction (--to-xid %2 --exclusive).");
+        sentences << sentence.arg(drop.command, drop.xid,
+                                  momentText(QDateTime::fromString(drop.time, Qt::ISODateWithMs)));
+    }
+    report.notes = sentences + report.notes;
+    if (!drops.empty())
+        report.drop = drops.front();
+}
+
 QJsonObject toJson(const ExtractOrder &order, const ExtractReport &report)
 {
+    const QJsonValue drop = report.drop ? QJsonValue(QJsonObject{{QStringLiteral("command"), report.drop->command},
+                                                                 {QStringLiteral("time"), report.drop->time},
+                                                                 {QStringLiteral("xid"), report.drop->xid}})
+                                        : QJsonValue();
     return {{order.isDump() ? QStringLiteral("file") : QStringLiteral("name"), order.destination()},
             {QStringLiteral("tables"), report.tables},
             {QStringLiteral("rows"), report.rows},
+            {QStringLiteral("drop"), drop},
             {QStringLiteral("notes"), QJsonArray::fromStringList(report.notes)}};
 }
 

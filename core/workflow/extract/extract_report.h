@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/run/restore_report.h"
 #include "core/workflow/extract/extract_order.h"
 
 #include <QJsonObject>
@@ -13,13 +14,17 @@ namespace howdah {
 struct ExtractReport {
     qint64 tables = 0; ///< partitions are not counted
     qint64 rows = 0;
-    qint64 bytes = 0;    ///< of a dump
-    QByteArray sha256{}; ///< of a dump, in hexadecimal
-    QStringList notes{}; ///< how the result differs from the original; whole sentences
+    qint64 bytes = 0;                ///< of a dump
+    QByteArray sha256{};             ///< of a dump, in hexadecimal
+    QStringList notes{};             ///< how the result differs from the original; whole sentences
+    std::optional<TableDrop> drop{}; ///< the recovery target, if it was searched for
 };
 
 /// Absent if the output has no report.
 [[nodiscard]] std::optional<ExtractReport> parseExtractReport(const QByteArray &output);
+
+/// `drops`: as in RestoreReport.
+void addDrops(ExtractReport &report, const std::vector<TableDrop> &drops);
 
 [[nodiscard]] QJsonObject toJson(const ExtractOrder &order, const ExtractReport &report);
 

@@ -1,6 +1,7 @@
 #include "core/workflow/extract/extract_workflow.h"
 
 #include "core/base/amount.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
 #include "core/recovery/recovery_request.h"
@@ -11,6 +12,8 @@
 #include "core/workflow/extract/dump_download.h"
 #include "core/workflow/recovery/recovery_plan.h"
 #include "core/workflow/workflow_text.h"
+
+#include <QJsonDocument>
 
 #include <algorithm>
 
@@ -55,6 +58,9 @@ ExtractWorkflow::ExtractWorkflow(RestoreOrder restore, ExtractOrder order)
     restore_.onlyCopy = true;
     restore_.inPlace = false;
     restore_.temporary = true;
+    if (restore_.target.kind == TargetKind::BeforeDrop)
+        restore_.target.value = QString::fromUtf8(
+            QJsonDocument(QJsonArray{order_.database, order_.schema, order_.table}).toJson(QJsonDocument::Compact));
 }
 
 WorkflowInfo ExtractWorkflow::info(const Project &project) const
@@ -80,7 +86,8 @@ Result<> ExtractWorkflow::decide(Snapshot &snapshot, ClusterSession &, const std
 
 RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
 {
-    const QString leader = clusterStatus(snapshot.project, snapshot.facts).leader;
+    const ClusterStatus status = clusterStatus(snapshot.project, snapshot.facts);
+    const QString &leader = status.leader;
     RestoreOrder restore = restore_;
     if (!order_.isDump() && restore.on.isEmpty())
         restore.on = leader;
@@ -93,6 +100,11 @@ RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
             refusal("leader-required",
                     WorkflowText::tr("cannot load from %1: the restore must run on the leader, %2").arg(on, leader),
                     WorkflowText::tr("omit the member, or recover to a dump file"));
+    const bool searches = restore.target.kind == TargetKind::BeforeDrop;
+    if (searches && order_.table.isEmpty())
+        forecast.refused =
+            refusal("unsupported-request", WorkflowText::tr("a DROP or TRUNCATE can be found only for a table"),
+                    WorkflowText::tr("specify the table, or choose another recovery target"));
     if (forecast.refused) {
         picture.verdict = RecoveryVerdict::Refused;
         picture.summary = forecast.refused->what;
@@ -100,14 +112,19 @@ RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
         return picture;
     }
     picture.summary = forecast.title + QLatin1Char('.');
-    forecast.effects = QStringList{
-        WorkflowText::tr("%1 restores a temporary copy of the cluster, and removes it afterward. The cluster stays "
-                         "available.")
-            .arg(on),
-        (order_.isDump() ? WorkflowText::tr("The dump is saved on this computer as %1.")
-                         : WorkflowText::tr("The data is loaded into the running cluster as %1. No existing data is "
-                                            "changed."))
-            .arg(order_.destination())};
+    forecast.effects =
+        forecast.effects.mid(0, searches ? 1 : 0)
+        + QStringList{
+            WorkflowText::tr("%1 restores a temporary copy of the cluster, and removes it afterward. The cluster stays "
+                             "available.")
+                .arg(on),
+            (order_.isDump()
+                 ? WorkflowText::tr("The dump is saved on this computer as %1.")
+                 : WorkflowText::tr("The data is loaded into the running cluster as %1. No existing data is "
+                                    "changed."))
+                .arg(order_.destination())};
+    if (!order_.isDump())
+        forecast.effects += logicalEffectsOfRecoveryFrom(order_.database, !order_.table.isEmpty(), status.logical);
     return picture;
 }
 
@@ -223,6 +240,9 @@ Outcome ExtractWorkflow::verify(const Prepared &prepared, const RunReport &repor
     if (const Result<> saved = order_.isDump() ? fetchDump(on, copy, *extracted, session, stop) : Result<>(); !saved)
         return {saved.error()};
     result_ = extracted;
+    const QByteArray restored =
+        report.outputs.value(idOf(name(RecoveryAct::RestoreCopy))).value_or(CommandOutput()).out;
+    addDrops(*result_, restoreReportIn(restored).value_or(RestoreReport()).drops);
     if (!report.finishedSteps.contains(idOf(QStringLiteral("remove-copy"))))
         result_->notes << leftOver;
     const QString summary = order_.isDump()

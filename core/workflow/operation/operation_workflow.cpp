@@ -29,6 +29,7 @@ QString verbOf(const Operation &operation)
                           [](const Pause &) { return QStringLiteral("pause"); },
                           [](const Resume &) { return QStringLiteral("resume"); },
                           [](const PatchConfig &) { return QStringLiteral("config"); },
+                          [](const ReleaseSlots &) { return QStringLiteral("release-slots"); },
                           [](const CancelSwitchover &) { return QStringLiteral("cancel-switchover"); },
                           [](const CancelRestart &) { return QStringLiteral("cancel-restart"); },
                           [](const ServiceOrder &order) { return QString::fromLatin1(order.start ? "start" : "stop"); },

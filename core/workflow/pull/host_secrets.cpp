@@ -165,8 +165,8 @@ const PostgresFacts *runningServer(const ClusterFacts &facts)
 {
     const PostgresFacts *server = nullptr;
     for (const HostFacts &host : facts) {
-        if (host.postgres && (server == nullptr || !host.postgres->inRecovery))
-            server = &*host.postgres;
+        if (const PostgresFacts *own = host.postgres.found(); own != nullptr && (server == nullptr || !own->inRecovery))
+            server = own;
     }
     return server;
 }

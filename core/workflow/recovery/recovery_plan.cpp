@@ -1,6 +1,7 @@
 #include "core/workflow/recovery/recovery_plan.h"
 
 #include "core/plan/etcd_member_commands.h"
+#include "core/plan/recipes/patroni/slot_commands.h"
 #include "core/recovery/etcd_commands.h"
 #include "core/recovery/restore_commands.h"
 #include "core/tools/host_script.h"
@@ -112,6 +113,7 @@ private:
         case RecoveryAct::DisarmEtcd: return {disarmEtcd(project_)};
         case RecoveryAct::ArchiveWal: return withRepositoryBypass(project_, archiveWal(project_));
         case RecoveryAct::RestoreCopy: return {restoreCopy(project_, picture_.restore, step.directory)};
+        case RecoveryAct::WithholdSlots: return {withholdSlots(project_)};
         case RecoveryAct::PutDataAside: return {putDataAside(project_, step.directory, stamp_)};
         case RecoveryAct::ForgetPosition: return {forgetPosition(project_)};
         case RecoveryAct::TakeCopy: return {takeCopy(project_, picture_.restore, step.directory, stamp_)};
@@ -187,6 +189,8 @@ private:
     {
         if (step.act == RecoveryAct::PutDataAside || step.act == RecoveryAct::TakeCopy)
             return {putDataBack(step.directory, dataBeforeRestore(step.directory, stamp_))};
+        if (step.act == RecoveryAct::WithholdSlots)
+            return {releaseSlots(project_, picture_.withheld)};
         if (step.act == RecoveryAct::StopPatroni)
             return {startPatroniUnit(project_)};
         return {};

@@ -1,6 +1,7 @@
 #include "core/workflow/recovery/recovery_workflow.h"
 
 #include "core/cluster/operation/leader_stop.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/plan/upgrade_state.h"
 #include "core/recovery/recovery_request.h"
 #include "core/recovery/restore_commands.h"
@@ -23,16 +24,6 @@ void appendHint(Error &error, const QString &sentence)
     error.hint += sentence;
 }
 
-std::optional<RestoreReport> reportIn(const Result<CommandOutput> &output)
-{
-    const QStringList lines = QString::fromUtf8(output.value_or(CommandOutput()).out).split(QLatin1Char('\n'));
-    for (auto line = lines.crbegin(); line != lines.crend(); ++line) {
-        if (std::optional<RestoreReport> report = parseRestoreReport(*line))
-            return report;
-    }
-    return std::nullopt;
-}
-
 /// What the finished steps have left on the hosts.
 RecoveryResult resultOfSteps(const Prepared &prepared, const RecoveryPicture &picture, const RunReport &report,
                              const QString &stamp)
@@ -45,7 +36,7 @@ RecoveryResult resultOfSteps(const Prepared &prepared, const RecoveryPicture &pi
             continue;
         result.kept << keptBy(step, prepared.project, picture.restore, stamp);
         if (step.act == RecoveryAct::RestoreCopy)
-            result.restored = reportIn(report.outputs.value(id));
+            result.restored = restoreReportIn(report.outputs.value(id).value_or(CommandOutput()).out);
         if (step.act == RecoveryAct::RestoreCopy && picture.restore.onlyCopy)
             result.isOnlyCopy = true;
     }
@@ -92,6 +83,7 @@ Outcome outcomeOf(const RecoveryResult &result)
             : WorkflowText::tr("done: the restored data directory is ready next to the current one");
     if (result.restored)
         outcome.details << result.restored->sentences();
+    outcome.details << withheldSlotsText(result.after.logical.withheld);
     for (const QString &kept : result.kept)
         outcome.details << WorkflowText::tr("kept: %1").arg(kept);
     if (result.isOnlyCopy)

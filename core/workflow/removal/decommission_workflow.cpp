@@ -78,7 +78,7 @@ void planArchiveTest(const PlanContext &context, PlanBuilder &plan)
 {
     const Host &leader = *context.leader;
     const HostFacts &facts = context.factsOf(leader);
-    if (!facts.postgres || facts.postgres->inRecovery)
+    if (facts.postgres.lacks([](const PostgresFacts &server) { return !server.inRecovery; }))
         return;
     StepBuilder step(stepId(leader, "test-archive"), facts, WorkflowText::tr("Verify archiving"));
     step.add(Act::always(WorkflowText::tr("Switch to a new WAL segment, and wait until the previous one is archived"),

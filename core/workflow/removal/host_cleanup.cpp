@@ -276,7 +276,8 @@ void HostCleanup::removeFiles(StepBuilder &step) const
         step.add(Act::always(WorkflowText::tr("Describe in %1 how to read the data").arg(note),
                              {writeFilesCommand({{note, Secret(removalNoteText(context_, host_))}})}));
         ofMembers << QLatin1String(ClusterPaths::pc) << QLatin1String(ClusterPaths::copyLeader)
-                  << QLatin1String(ClusterPaths::leadsHere) << QLatin1String(replicaLayoutPath)
+                  << QLatin1String(ClusterPaths::leadsHere) << QLatin1String(ClusterPaths::maintenanceSession)
+                  << QLatin1String(replicaLayoutPath)
                   << context_.platformOf(host_).postgresHome + QStringLiteral("/hba_proto.txt");
     }
     // The cluster's own files come last: the next plan finds an interrupted removal by them.

@@ -1,10 +1,11 @@
 # shellcheck shell=sh
+# shellcheck disable=SC2090 # libpq reads the backslash
 # shellcheck disable=SC2034 # read by the scripts that include this one
 # PSQL PORT CONFIG CLUSTER MEMBER: the start of each script that onMember() runs. Shifts these arguments. A rehearsal sets HOWDAH_SOCKET.
 . core/tools/scripts/psql.sh
 psql=$1 port=$2 config=$3 cluster=$4 member=$5
 shift 5
-psql_session "${HOWDAH_SOCKET:-/var/run/postgresql}" "$port" default_transaction_read_only=off statement_timeout=0 lc_messages=C
+psql_session "${HOWDAH_SOCKET:-/var/run/postgresql}" "$port" lc_messages=C
 plain=$PGOPTIONS
 export PGCONNECT_TIMEOUT=5 PGOPTIONS="$plain -c timescaledb.disable_load=on"
 in_database() (PGDATABASE=$1 && run_psql -c "$2" </dev/null)

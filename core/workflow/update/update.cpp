@@ -17,10 +17,12 @@ namespace {
 /// Does a database still name what an earlier update has replaced?
 bool hasOldExtensions(const PlanContext &context)
 {
-    const std::optional<PostgresFacts> &server = context.factsOf(*context.leader).postgres;
-    return server && std::any_of(server->databases.begin(), server->databases.end(), [](const DatabaseFact &database) {
-               return !database.outdated.isEmpty();
-           });
+    const auto isCurrent = [](const PostgresFacts &server) {
+        return std::ranges::all_of(server.databases,
+                                   [](const DatabaseFact &database) { return database.outdated.isEmpty(); });
+    };
+    const Observed<PostgresFacts> &server = context.factsOf(*context.leader).postgres;
+    return !server.isAbsent() && server.lacks(isCurrent);
 }
 
 /// Who leads by then, only the hosts know.

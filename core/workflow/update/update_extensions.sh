@@ -6,6 +6,15 @@
 #
 # The session's search path has the schemas of the required extensions, as the update script's has: postgis_tiger_geocoder resets its own to it.
 . core/workflow/update/member_session.sh
+. core/facts/member/community_library.sh
+# DATABASE VERSION
+require_same_edition() {
+    [ -n "$(in_database "$1" "$community_library_sql")" ] || return 0
+    [ ! -f "$(in_database postgres "SELECT setting FROM pg_config WHERE name = 'PKGLIBDIR'")/timescaledb-tsl-$2.so" ] || return 0
+    echo "ERROR: could not update extension timescaledb in database $1: its data requires the Community Edition, but version $2 is the Apache 2 Edition" >&2
+    return 1
+}
+
 leads || exit 0
 export PGCLIENTENCODING=SQL_ASCII
 databases=$(in_database postgres 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname')
@@ -19,6 +28,7 @@ printf '%s\n' "$databases" | while IFS= read -r database; do
     printf '%s\n' "$extensions" | while IFS='|' read -r way extension from to schemas; do
         case $way in
             t)
+                [ "$extension" != timescaledb ] || require_same_edition "$database" "$to" || exit
                 echo "$database: updating $extension from $from to $to"
                 said=$(PGOPTIONS="$plain -c lock_timeout=10s -c search_path=pg_catalog$schemas" in_database "$database" "ALTER EXTENSION $extension UPDATE" 2>&1) || {
                     echo "ERROR: could not update extension $extension in database $database:" \

@@ -31,8 +31,11 @@ Project withInstalledExtensions(const Snapshot &snapshot, const UpgradeState &st
     Project project = withPostgresVersion(snapshot.project, state.to);
     const HostFacts leader = snapshot.facts.value(state.leader);
     const Result<Platform> platform = platformFor(project, leader.os);
-    for (const DatabaseFact &database : leader.postgres.value_or(PostgresFacts()).databases) {
-        for (const QString &extension : database.extensions) {
+    if (leader.postgres.found() == nullptr) // the check names the extensions that are missing
+        return project;
+    for (const DatabaseFact &database : leader.postgres.found()->databases) {
+        const QStringList *extensions = database.extensions.found();
+        for (const QString &extension : extensions != nullptr ? *extensions : QStringList()) {
             if (platform && leader.installed.contains(platform->familyPackageOf(extension, state.from)))
                 project.postgres.extensions << extension;
         }

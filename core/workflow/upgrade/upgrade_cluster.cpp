@@ -43,6 +43,7 @@ FactRequest upgradeRequest(const Project &project, const Host &host, int to)
     if (host.has(Role::Postgres)) {
         request.packages << QStringLiteral("rsync");
         request.files << rehearsalFile(project.cluster);
+        request.databases.reset();
         request.history = true;
         request.sizes = true;
     }
@@ -273,7 +274,13 @@ Result<Survey> surveyForUpgrade(ClusterSession &session, int to, const std::stop
             request.dataDirectories << copy.path();
         return request;
     };
-    return requireAnyHost(session.project(), session.survey({.request = withKeptCopies, .timeSync = false}, stop));
+    found = requireAnyHost(session.project(), session.survey({.request = withKeptCopies, .timeSync = false}, stop));
+    // For the slots and subscriptions that the rollback affects.
+    for (const HostFacts &polled : found ? session.poll(stop) : ClusterFacts()) {
+        if (found->facts.contains(polled.host))
+            found->facts[polled.host].live = polled.live;
+    }
+    return found;
 }
 
 Project withPostgresVersion(Project project, int version)

@@ -23,6 +23,11 @@ namespace howdah {
 /// Of one member; 0 = it has no data directory, or is unreachable.
 [[nodiscard]] int dataVersionOn(const Snapshot &snapshot, const QString &member);
 [[nodiscard]] bool hasReflinksOn(const Snapshot &snapshot, const QString &member);
+/// pg_upgrade keeps them from version 17 on. After a rollback, their consumers are ahead of them.
+[[nodiscard]] inline bool keepsLogicalSlots(const UpgradeState &state)
+{
+    return !state.isRollback && state.from >= 17;
+}
 /// Whether strict synchronous mode blocks writes while so many replicas are being reinitialized.
 [[nodiscard]] bool blocksWritesWithout(const Project &project, qsizetype replicas);
 

@@ -3,6 +3,7 @@
 #include "core/monitoring/collector.h"
 #include "core/plan/context.h"
 #include "core/plan/etcd_member_commands.h"
+#include "core/project/availability/pooler.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 #include "core/tools/host_program.h"
@@ -271,10 +272,20 @@ Command UpgradeCommands::startPatroni(const QString &member) const
         .shownAs(QStringLiteral("systemctl enable --now ") + unit);
 }
 
+Command UpgradeCommands::reconnectPooler() const
+{
+    QStringList arguments;
+    for (const PoolerInstance &instance : poolerInstances(snapshot_.project))
+        arguments << instance.socketDirectory << QString::number(instance.port);
+    return Command::script(hostScript("reconnect_pooler.sh"), arguments)
+        .within(30s)
+        .shownAs(WorkflowText::tr("RECONNECT in PgBouncer"));
+}
+
 Command UpgradeCommands::upgradeStanza() const
 {
     const QString &stanza = snapshot_.project.cluster;
-    return Command::script(hostScript("upgrade_stanza.sh"), {stanza})
+    return Command::script(hostScript("upgrade_stanza.sh"), {stanza, QString::number(snapshot_.project.postgres.port)})
         .as(QStringLiteral("postgres"))
         .within(15min)
         .shownAs(QStringLiteral("pgbackrest --stanza=%1 stanza-upgrade && pgbackrest --stanza=%1 check").arg(stanza));

@@ -39,6 +39,9 @@ public:
     [[nodiscard]] Command swap(const QString &member) const;
     [[nodiscard]] Command startPatroni(const QString &member) const;
 
+    /// Runs on a load balancer.
+    [[nodiscard]] Command reconnectPooler() const;
+
     // These run on the member that is the leader by then.
     [[nodiscard]] Command upgradeStanza() const;
     [[nodiscard]] Command analyze(const QString &member) const;

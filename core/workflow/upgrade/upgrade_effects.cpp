@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/workflow/workflow_text.h"
 
@@ -61,6 +62,7 @@ QStringList upgradeEffects(const Snapshot &snapshot, const UpgradeState &state, 
                           .arg(state.leader)
                           .arg(state.from)};
     lines << report.estimates() << clientEffect(snapshot, report) << keptDataEffects(snapshot, state);
+    lines << logicalEffectsOfUpgrade(clusterStatus(snapshot.project, snapshot.facts).logical, keepsLogicalSlots(state));
     lines << WorkflowText::tr("The statistics are then refreshed, the extensions are updated, and the project gets "
                               "version %1.")
                  .arg(state.to);
@@ -97,6 +99,7 @@ QStringList rollbackEffects(const Snapshot &snapshot, const Rollback &rollback)
     if (!state.rebuilt.isEmpty())
         lines << WorkflowText::tr("These members have no data from before the upgrade, and are reinitialized: %1.")
                      .arg(listOfMembers(state.rebuilt));
+    lines << logicalEffectsOfRestore(clusterStatus(snapshot.project, snapshot.facts).logical);
     if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
         lines << WorkflowText::tr(
             "Writes are blocked until a replica is available, because synchronous mode is strict.");

@@ -4,6 +4,8 @@
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
+#include "core/plan/recipes/patroni/slot_commands.h"
+#include "core/project/availability/pooler.h"
 #include "core/recovery/restore_commands.h"
 #include "core/workflow/recovery/recovery_waits.h"
 #include "core/workflow/update/update_commands.h"
@@ -254,6 +256,12 @@ private:
     {
         const QString &leader = state_.leader;
         isDown_ = true;
+        const bool isConfigKnown =
+            std::ranges::any_of(snapshot_.facts, [](const HostFacts &host) { return host.patroniConfig.has_value(); });
+        if (!keepsLogicalSlots(state_)
+            && (!isConfigKnown || !clusterStatus(project_, snapshot_.facts).logical.declared.empty()))
+            then(leader, "slots", WorkflowText::tr("Withhold the logical replication slots"),
+                 {withholdSlots(project_)});
         swap(members_);
         Step &identifier = then(leader, "identifier", WorkflowText::tr("Store the system identifier in etcd"),
                                 {commands_.printSystemIdentifier()});
@@ -278,6 +286,13 @@ private:
     /// No WAL is archived until the stanza is upgraded. Before that, Patroni would also reinitialize a member from a backup of the other version.
     void finish(const QString &leader)
     {
+        nextStage();
+        for (const Host *host : project_.withRole(Role::Haproxy)) {
+            if (hasPooler(project_) && snapshot_.facts.contains(host->name))
+                add(host->name, "reconnect", WorkflowText::tr("Make the pooler announce the new version"),
+                    {commands_.reconnectPooler()})
+                    .optional = true;
+        }
         const bool hasBackups = project_.backup.type != RepositoryType::None;
         if (hasBackups)
             then(leader, "stanza", WorkflowText::tr("Upgrade the stanza in every repository"),

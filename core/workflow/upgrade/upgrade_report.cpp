@@ -79,18 +79,20 @@ qint64 wholeSeconds(double seconds)
     return qRound64(std::clamp(seconds, 1.0, 1e7));
 }
 
-void takeRehearsalFigures(UpgradeReport &report, const Snapshot &snapshot, const QJsonObject &output)
+/// False if they are for another upgrade, or too old.
+bool takeRehearsalFigures(UpgradeReport &report, const Snapshot &snapshot, const QJsonObject &output)
 {
     const QDateTime finished = QDateTime::fromSecsSinceEpoch(output[u"finished"].toInteger(), Qt::UTC);
     if (!output.contains(u"upgrade_seconds") || output[u"from"] != report.from || output[u"to"] != report.to
         || finished.daysTo(snapshot.when) > oldestRehearsalDays
         || (report.rehearsed.isValid() && finished < report.rehearsed))
-        return;
+        return false;
     const auto replicas = static_cast<double>(memberNames(snapshot.project).size() - 1);
     report.rehearsed = finished;
     report.statisticsSeconds = wholeSeconds(output[u"statistics_seconds"].toDouble());
     report.downtimeSeconds = wholeSeconds(stopAndStartSeconds + output[u"upgrade_seconds"].toDouble()
                                           + replicas * output[u"transfer_bytes"].toDouble() / transferBytesPerSecond);
+    return true;
 }
 
 void addBackupFindings(std::vector<UpgradeFinding> &findings, const Snapshot &snapshot, const ClusterStatus &status)
@@ -103,8 +105,8 @@ void addBackupFindings(std::vector<UpgradeFinding> &findings, const Snapshot &sn
         if (const RepositoryStatus found = status.repository(repository.number); !found.read)
             findings.push_back({QStringLiteral("repository"), QString::number(repository.number), found.fault});
     }
-    const std::optional<PostgresFacts> leader = snapshot.facts.value(status.leader).postgres;
-    if (leader && !leader->failedWal.isEmpty())
+    const HostFacts host = snapshot.facts.value(status.leader);
+    if (const PostgresFacts *leader = host.postgres.found(); leader != nullptr && !leader->failedWal.isEmpty())
         findings.push_back({QStringLiteral("archiving"), leader->failedWal});
     const bool isRecent = std::ranges::any_of(status.backups, [&](const BackupStatus &backup) {
         return !backup.failed && snapshot.when.toSecsSinceEpoch() - backup.stopped <= oldestBackupSeconds;
@@ -209,15 +211,23 @@ UpgradeReport reportOfCheck(const Snapshot &snapshot, const UpgradeState &state,
     const bool copiesAll = !state.linked.contains(state.leader) && !hasReflinksOn(snapshot, state.leader);
     if (const double schema = leader[u"schema_seconds"].toDouble(); schema > 0 && !copiesAll)
         report.downtimeSeconds = wholeSeconds(stopAndStartSeconds + secondsBesidesSchema + schema);
+    std::pair<QString, QJsonObject> newest;
     for (const HostFacts &host : snapshot.facts) {
         const Secret stored = host.file(rehearsalFile(snapshot.project.cluster)).content.value_or(Secret());
-        takeRehearsalFigures(report, snapshot, QJsonDocument::fromJson(stored.reveal()).object());
+        const QJsonObject rehearsal = QJsonDocument::fromJson(stored.reveal()).object();
+        if (takeRehearsalFigures(report, snapshot, rehearsal))
+            newest = {host.host, rehearsal};
     }
+    if (newest.second.contains(u"findings"))
+        addHostFindings(report, newest.first, newest.second);
     return report;
 }
 
 void addRehearsal(UpgradeReport &report, const Snapshot &snapshot, const QString &member, const QJsonObject &output)
 {
+    std::erase_if(report.findings, [](const UpgradeFinding &earlier) {
+        return earlier.code == u"statistics" || earlier.code == u"extension-update";
+    });
     addHostFindings(report, member, output);
     report.rehearsed = {};
     report.downtimeSeconds = report.statisticsSeconds = std::nullopt;

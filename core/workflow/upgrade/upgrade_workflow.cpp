@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/operation/leader_stop.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/workflow/deploy/record_deployment.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
@@ -230,6 +231,8 @@ Outcome UpgradeWorkflow::conclude(const Prepared &prepared, const Course &course
         outcome.summary = WorkflowText::tr("cluster %1 runs PostgreSQL %2").arg(cluster).arg(state.to);
         if (downtime_)
             outcome.details << WorkflowText::tr("The leader was down for %1.").arg(spanText(qRound64(*downtime_)));
+        if (!keepsLogicalSlots(state))
+            outcome.details << withheldSlotsText(clusterStatus(prepared.project, prepared.facts).logical.declared);
         for (const QString &location : keptLocations(prepared, state))
             outcome.details << WorkflowText::tr("kept: %1").arg(location);
         outcome.details << WorkflowText::tr("To see the space that the kept data takes, or to remove it, use "

@@ -236,6 +236,11 @@ def service_cases() -> List[Case]:
               "replay-paused warning host=pg2"),
         fault("timeline", {patroni(h, "postgres_timeline"): 2 for h in ("pg1", "pg3")}, 5 * MINUTE, "timeline warning host=pg2"),
         fault("lost slot", {sql("pg1", "slot_lost", slot="cdc"): 1}, MINUTE, "slot-lost warning host=pg1 slot=cdc"),
+        fault("withheld slot", {sql("pg1", "slot_withheld", slot="cdc"): 1}, MINUTE, "slot-withheld problem slot=cdc"),
+        fault("failing subscription", {sql("pg1", "subscription_failing", subscription="app.feed"): 1}, 2 * MINUTE,
+              "subscription-failing warning subscription=app.feed"),
+        fault("asynchronous subscription", {sql("pg1", "subscription_asynchronous", subscription="app.feed"): 1}, 5 * MINUTE,
+              "subscription-unsafe warning subscription=app.feed"),
         fault("inactive slots", {sql("pg1", metric, slot=slot): value for slot in ("cdc", "pg2") for metric, value in
                                  (("slot_active", 0), ("slot_retained_bytes", GIB))}, 5 * MINUTE, "slot-retention warning host=pg1 slot=cdc"),
         fault("failsafe mode", {patroni("pg1", "failsafe_mode_is_active"): 1}, MINUTE, "etcd-silent problem host=pg1"),

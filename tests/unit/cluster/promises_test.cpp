@@ -42,7 +42,13 @@ TEST(Promises, OfTheStatus)
     LiveCluster pooled;
     pooled.addEndpoints();
     pooled.lose("lb2");
-    expectPromised("status.txt", {toJson(pooled.status()), toJson(rich().status()), toJson(poor().status())},
+    ClusterStatus upgraded = pooled.status();
+    upgraded.earlierBackups = upgraded.backups;
+    upgraded.logical = {.present = {{"adhoc", "app"}},
+                        .withheld = {{"cdc", "app"}},
+                        .publications = {"app.sales"},
+                        .subscriptions = {{"feed", "app"}}};
+    expectPromised("status.txt", {toJson(upgraded), toJson(rich().status()), toJson(poor().status())},
                    {"restore_tests[].last", "restore_tests[].last_passed"});
 }
 

@@ -107,7 +107,7 @@ TEST(ParseFacts, unknown_and_missing_sections_are_fine)
     const auto facts = parseFacts(QStringLiteral("pg1"), scriptOutput({{"from-the-future", "x"}}));
     ASSERT_TRUE(facts);
     EXPECT_TRUE(facts->devices.empty());
-    EXPECT_FALSE(facts->postgres);
+    EXPECT_TRUE(facts->postgres.isAbsent());
     EXPECT_FALSE(facts->patroni);
 }
 
@@ -125,8 +125,7 @@ TEST(ParseFacts, broken_sections_are_named)
                                      {"files", QByteArray("a\0", 2)},
                                      {"control", QByteArray("a\0", 2)},
                                      {"host", "clock=x"},
-                                     {"clock", "clock="},
-                                     {"postgres", "x\ncomplete\n"}}) {
+                                     {"clock", "clock="}}) {
         const auto facts = parseFacts(QStringLiteral("pg1"), scriptOutput({{name, body}}));
         ASSERT_FALSE(facts) << name.constData();
         EXPECT_EQ(facts.error().kind, ErrorKind::Parse);

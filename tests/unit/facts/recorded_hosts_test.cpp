@@ -97,15 +97,15 @@ TEST(RecordedHost, the_leader_on_debian_13)
     EXPECT_EQ(facts.control.value(QStringLiteral("/data1/pg/main")).state, QStringLiteral("in production"));
     EXPECT_EQ(facts.control.size(), 1);
 
-    ASSERT_TRUE(facts.postgres);
-    EXPECT_FALSE(facts.postgres->inRecovery);
-    EXPECT_EQ(facts.postgres->roles, (QStringList{QStringLiteral("app"), QStringLiteral("postgres")}));
-    ASSERT_EQ(facts.postgres->databases.size(), 4U);
-    EXPECT_EQ(facts.postgres->databases[0].name, QStringLiteral("app"));
-    EXPECT_EQ(facts.postgres->databases[0].owner, QStringLiteral("app"));
-    EXPECT_TRUE(facts.postgres->databases[0].extensions.contains(QStringLiteral("pg_trgm")));
-    EXPECT_EQ(facts.postgres->databases[3].name, QStringLiteral("we ird=\"x"));
-    EXPECT_EQ(facts.postgres->databases[3].extensions, QStringList{QStringLiteral("plpgsql")});
+    ASSERT_TRUE(facts.postgres.found());
+    EXPECT_FALSE(facts.postgres.found()->inRecovery);
+    EXPECT_EQ(facts.postgres.found()->roles, (QStringList{QStringLiteral("app"), QStringLiteral("postgres")}));
+    ASSERT_EQ(facts.postgres.found()->databases.size(), 4U);
+    EXPECT_EQ(facts.postgres.found()->databases[0].name, QStringLiteral("app"));
+    EXPECT_EQ(facts.postgres.found()->databases[0].owner, QStringLiteral("app"));
+    EXPECT_TRUE(facts.postgres.found()->databases[0].extensions.found()->contains(QStringLiteral("pg_trgm")));
+    EXPECT_EQ(facts.postgres.found()->databases[3].name, QStringLiteral("we ird=\"x"));
+    EXPECT_EQ(*facts.postgres.found()->databases[3].extensions.found(), QStringList{QStringLiteral("plpgsql")});
 }
 
 TEST(RecordedHost, the_leader_on_debian_12)
@@ -117,7 +117,7 @@ TEST(RecordedHost, the_leader_on_debian_12)
     EXPECT_EQ(facts.control.value(QStringLiteral("/data1/pg/main")).majorVersion, 15);
     ASSERT_TRUE(facts.etcdMembers);
     EXPECT_EQ(facts.etcdMembers->first().toObject().value(QLatin1String("name")).toString(), QStringLiteral("pg2"));
-    EXPECT_TRUE(facts.postgres);
+    EXPECT_TRUE(facts.postgres.found());
     EXPECT_TRUE(facts.backupInfo);
 }
 
@@ -134,7 +134,7 @@ TEST(RecordedHost, a_fresh_one_with_packages)
     EXPECT_FALSE(facts.isListening(5432));
     EXPECT_FALSE(facts.patroni);
     EXPECT_FALSE(facts.etcdHealth);
-    EXPECT_FALSE(facts.postgres);
+    EXPECT_TRUE(facts.postgres.isAbsent());
 }
 
 TEST(RecordedHost, no_cut_gives_half_of_the_facts)

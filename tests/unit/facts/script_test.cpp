@@ -319,7 +319,7 @@ TEST_F(Script, changes_nothing_and_leaves_nothing)
     const auto facts = run(request);
     ASSERT_TRUE(facts) << describe(facts.error()).toStdString();
     EXPECT_FALSE(facts->patroni);
-    EXPECT_FALSE(facts->postgres);
+    EXPECT_TRUE(facts->postgres.isAbsent());
     const QStringList now = left();
     QSet<QString> stayed(now.begin(), now.end());
     stayed.subtract(QSet<QString>(others.begin(), others.end()));

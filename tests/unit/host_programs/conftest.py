@@ -55,7 +55,7 @@ class Member:
         call("pg_ctl", "-D", self.data, "-m", mode, "-w", "stop")
 
     def call(self, *argv, **options):
-        return call(*argv, PGHOST=str(self.home), PGOPTIONS=SESSION, **options)
+        return call(*argv, PGHOST=str(self.home), PGOPTIONS=SESSION, PGBACKREST_CONFIG=f"{self.home}/pgbackrest.conf", **options)
 
     def sql(self, statements, database="postgres"):
         return self.call("psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-d", database, stdin=statements).strip()
@@ -72,7 +72,7 @@ class Member:
     def run(self, program, suffix, **order):
         order = dict(copy=f"{self.data}{suffix}", bin=BIN, port=5432, live_socket=str(self.home), patroni_config=f"{self.home}/patroni.yml") | order
         return Result(subprocess.run([sys.executable, "-B", "-m", "howdah", program, json.dumps(order)], capture_output=True, text=True, cwd="/",
-                                     timeout=240, env=dict(ENVIRONMENT, PYTHONPATH=str(self.home.parent))))
+                                     timeout=240, env=dict(ENVIRONMENT, PYTHONPATH=str(self.home.parent), PGBACKREST_CONFIG=f"{self.home}/pgbackrest.conf")))
 
     def back_up(self):
         self.stop()

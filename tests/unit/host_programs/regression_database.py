@@ -154,11 +154,10 @@ def with_sorted_columns(lines):
     return re.sub(r"(?m)^COPY (.*?) \((.*)\) FROM stdin;\n((?:.*\n)*?)\\\.$", data, text).split("\n")
 
 
-def assert_recovered(original, actual):
-    """Call it last, because it ends the test if only the order of columns differs."""
-    if original != actual:
-        assert_same(with_sorted_columns(original), with_sorted_columns(actual))
-        pytest.xfail("the order of columns changed in an inheritance child, and the report does not say so")
+def assert_recovered(original, actual, report):
+    if report["reordered"]:
+        original, actual = with_sorted_columns(original), with_sorted_columns(actual)
+    assert_same(original, actual)
 
 
 def test_the_database_is_recovered(regression):
@@ -167,7 +166,7 @@ def test_the_database_is_recovered(regression):
     assert not result.error, result.output
     print("\nrecovered database:", result.report)
     regression.sql(f"ALTER DATABASE {DATABASE} RENAME TO original; ALTER DATABASE recovered RENAME TO {DATABASE}")
-    assert_recovered(original, dump(regression, "--create"))
+    assert_recovered(original, dump(regression, "--create"), result.report)
 
 
 def without_version_differences(lines):
@@ -188,11 +187,8 @@ def test_the_database_is_upgraded(regression):
         assert not result.error, result.output
         return {finding["object"] for finding in result.report["findings"]}
 
-    remaining = dict(REJECTED_BY_17)
-    while remaining:  # one finding can hide another
-        found = findings()
-        assert found and found <= set(remaining)
-        regression.sql(";".join(remaining.pop(name) for name in found), DATABASE)
+    assert findings() == set(REJECTED_BY_17)
+    regression.sql(";".join(REJECTED_BY_17.values()), DATABASE)
     original = dump(regression, "--create", bin=NEW_BIN)
     result = regression.upgrade("member", "prepare", **versions)
     assert not result.error, result.output
@@ -265,4 +261,4 @@ def test_a_dropped_table_is_recovered(catalog, regression, number):
     assert named <= lost
     named |= {each for each in lost for name in report.get("omitted", []) if each.startswith(f"trigger {name} on ")}
     assert unnamed_losses(objects, lost, named) == []
-    assert_recovered(original, dump(regression, *selection))
+    assert_recovered(original, dump(regression, *selection), report)

@@ -125,6 +125,14 @@ def test_an_unlogged_partition_of_a_database_is_listed(member):
     assert member.recover("", "recovered").report["unlogged"] == ["public.late"]
 
 
+def test_a_changed_order_of_columns_is_listed(member):
+    member.sql("""CREATE TABLE parent (a int); CREATE TABLE child (b int) INHERITS (parent); CREATE TABLE grandchild () INHERITS (child);
+        ALTER TABLE parent ADD c int; CREATE TABLE later (d int) INHERITS (parent)""")
+    member.back_up()
+    assert member.recover("", "recovered").report["reordered"] == ["public.child", "public.grandchild"]
+    assert member.sql("SELECT attname FROM pg_attribute WHERE attrelid = 'child'::regclass AND attnum = 2", "recovered") == "c"
+
+
 def test_a_database_that_cannot_be_analyzed_is_recovered(member):
     member.sql(SALARIES + "CREATE STATISTICS share ON (1 / (amount - 1)) FROM salaries")
     member.back_up()

@@ -1,6 +1,9 @@
 """The upgrade programs of one member."""
 
+import concurrent.futures
+import re
 import shutil
+import socket
 
 import pytest
 
@@ -78,3 +81,39 @@ def test_every_table_that_can_be_analyzed_gets_statistics(member):
     member.sql("ALTER FUNCTION doubled SET search_path = public", "app")
     assert not member.upgrade("member", "analyze").error
     assert member.sql(analyzed, "app") == "Small broken"
+
+
+def test_a_replica_gets_no_user_file_and_keeps_its_rows(start_member):
+    leader, replica = start_member(), start_member()
+    leader.sql("CREATE TABLE orders AS SELECT generate_series(1, 100) AS n; CREATE INDEX ON orders (n); CREATE UNLOGGED TABLE cache AS SELECT 1;"
+               "SELECT lo_from_bytea(4711, 'large')")
+    file = leader.data / leader.sql("SELECT pg_relation_filepath('orders')")
+    replica.stop()
+    shutil.rmtree(replica.data)
+    leader.call("pg_basebackup", "--write-recovery-conf", "--checkpoint=fast", "--no-sync", "-D", replica.data)
+    with open(replica.data / "postgresql.conf", "a") as conf:
+        conf.write(f"unix_socket_directories = '{replica.home}'\n")
+    replica.start()
+    leader.await_value("SELECT state FROM pg_stat_replication", "streaming")
+    prepare(leader)
+    replica.await_value("SELECT pg_last_wal_replay_lsn() >= pg_last_wal_receive_lsn()", "t")
+    replica.stop()
+    with open(file, "ab") as table:  # from PostgreSQL 16 on, a bulk load leaves such pages
+        table.truncate(64 << 20)
+    run_pg_upgrade(leader, hard_links=False)
+    assert not replica.upgrade("member", "copy", hard_links=True).error
+    with socket.create_server(("127.0.0.1", 0)) as free:
+        transfer = dict(tls=[], port=free.getsockname()[1])
+    with concurrent.futures.ThreadPoolExecutor() as pool:
+        receiving = pool.submit(replica.upgrade, "transfer", "receive", address="127.0.0.1", is_local=True, **transfer)
+        sent = leader.upgrade("transfer", "send", replicas={"replica": "127.0.0.1"}, **transfer)
+    assert not receiving.result().error and not sent.error
+    assert int(re.search(r"sent (\d+) MiB", sent.output).group(1)) < 64
+
+    for member in (leader, replica):
+        member.data = member.data.with_suffix(".upgrading")
+        member.start()
+    leader.sql("INSERT INTO orders SELECT generate_series(101, 2000); CREATE EXTENSION amcheck")
+    replica.await_value("SELECT count(*) FROM pg_extension WHERE extname = 'amcheck'", "1")
+    assert replica.sql(CHECKSUM + "; SELECT lo_get(4711)") == leader.sql(CHECKSUM + "; SELECT lo_get(4711)")
+    replica.call("pg_amcheck", "--heapallindexed", "postgres")

@@ -136,7 +136,7 @@ TEST(Growth, while_all_are_down_their_archive_is_left_alone)
     for (HostFacts &host : simulation.facts) {
         host.patroni.reset();
         host.patroniConfig.reset();
-        host.postgres.reset();
+        host.postgres = {};
     }
     const Plan plan = simulation.plan();
     const Step *last = plan.find("pg1/dynamic-config");

@@ -26,11 +26,26 @@ TEST(RepositoryAccess, IsVerifiedOnEveryMemberThatHasNotReadTheStanza)
     EXPECT_EQ(stepsEndingWith(simulation, ""), QStringList{"pg1/repository-access"});
 }
 
+TEST(UnreadFacts, AreNotPlannedAsAbsent)
+{
+    Simulation simulation(fullProject());
+    simulation.run();
+    const auto isRefused = [&] {
+        const Plan plan = simulation.plan();
+        return plan.steps.empty() && !plan.blocked.empty() && plan.blocked.front().code == u"host-unreadable";
+    };
+    for (DatabaseFact &database : simulation.facts["pg1"].postgres.found()->databases)
+        database.extensions = Observed<QStringList>::unread();
+    EXPECT_TRUE(isRefused());
+    simulation.facts["pg1"].postgres = Observed<PostgresFacts>::unread("too many clients");
+    EXPECT_TRUE(isRefused());
+}
+
 TEST(LostSlots, OnlyThoseOfMembersAreRecreated)
 {
     Simulation simulation(fullProject());
     simulation.run();
-    simulation.facts["pg1"].postgres->lostSlots = QStringList{"barman", "pg2"};
+    simulation.facts["pg1"].postgres.found()->lostSlots = QStringList{"barman", "pg2"};
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.steps.size(), 1U);
     ASSERT_EQ(plan.steps[0].changes.size(), 1U);

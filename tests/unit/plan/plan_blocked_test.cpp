@@ -236,7 +236,7 @@ TEST(Blocked, a_cluster_without_a_leader_is_not_started_while_a_data_disk_is_unm
     member.files["/data1"].empty = true;
     member.control.clear();
     member.patroni.reset();
-    member.postgres.reset();
+    member.postgres = {};
     EXPECT_TRUE(simulation.plan().blocked.empty()) << "beside a leader it is mounted, and follows";
     for (HostFacts &host : simulation.facts)
         host.patroni.reset();

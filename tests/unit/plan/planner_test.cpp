@@ -65,7 +65,8 @@ TEST(Planner, a_fact_that_means_nothing_changes_nothing)
         host.packageManagerBusy = true;
         host.upgradable = 30;
         host.listeners.push_back({"0.0.0.0", 22, "sshd"});
-        host.postgres ? host.postgres->archivedWal = "000000010000000000000009" : QString();
+        if (PostgresFacts *server = host.postgres.found())
+            server->archivedWal = "000000010000000000000009";
     }
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
 }
@@ -207,7 +208,7 @@ TEST(Planner, the_leader_of_a_stopped_cluster_is_whose_data_got_farthest)
     for (HostFacts &host : simulation.facts) {
         host.patroni.reset();
         host.patroniConfig.reset();
-        host.postgres.reset();
+        host.postgres = {};
         if (host.units.contains("patroni_prod.service"))
             host.units["patroni_prod.service"].active = "inactive";
     }

@@ -70,7 +70,7 @@ TEST(Rotation, GoesOnWhereverItWasCut)
 TEST(Rotation, LeavesAnOwnerThePasswordThatTheyHaveSet)
 {
     Simulation simulation = converged(fullProject());
-    PostgresFacts &server = *simulation.facts["pg1"].postgres;
+    PostgresFacts &server = *simulation.facts["pg1"].postgres.found();
     server.passwords["app_owner"] = test::storedPassword(text("set by the owner"), "salt of psql");
     EXPECT_TRUE(simulation.plan().isEmpty()) << test::textOf(simulation.plan()).toStdString();
 
@@ -86,8 +86,8 @@ TEST(Rotation, MarksAPasswordOfAnEarlierReleaseAsItsOwn)
 {
     Simulation simulation = converged(fullProject());
     for (HostFacts &host : simulation.facts) {
-        if (host.postgres)
-            host.postgres->passwords["app_owner"] =
+        if (host.postgres.found() != nullptr)
+            host.postgres.found()->passwords["app_owner"] =
                 test::storedPassword(simulation.inputs.secrets.value(owner), "salt of psql");
     }
     const Plan plan = simulation.plan();
@@ -103,8 +103,8 @@ TEST(Rotation, GivesARoleWithoutAPasswordItsOwn)
 {
     Simulation simulation = converged(fullProject());
     for (HostFacts &host : simulation.facts) {
-        if (host.postgres)
-            host.postgres->passwords.clear();
+        if (host.postgres.found() != nullptr)
+            host.postgres.found()->passwords.clear();
     }
     EXPECT_EQ(simulation.plan().find("pg1/passwords")->changes.size(), 4U) << "a run was cut after CREATE ROLE";
 }

@@ -237,7 +237,7 @@ Simulation copyCut()
     Simulation simulation = converged(fullProject());
     HostFacts &replica = simulation.facts["pg3"];
     replica.patroni = QJsonObject{{"state", "stopped"}, {"role", "uninitialized"}};
-    replica.postgres.reset();
+    replica.postgres = {};
     replica.backupInfo.reset();
     ControlData control;
     control.majorVersion = 17;

@@ -2,6 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/project/file/yaml_parser.h"
+#include "core/tools/host_script.h"
 #include "tests/unit/plan/simulated_firewall.h"
 #include "tests/unit/plan/simulated_metrics.h"
 #include "tests/unit/plan/simulated_pooler.h"
@@ -56,10 +57,9 @@ QJsonObject merged(QJsonObject base, const QJsonObject &patch)
     return base;
 }
 
-QString between(const QString &text, const QString &from, const QString &to)
+bool isInSession(const Command &command)
 {
-    const QRegularExpression pattern(QRegularExpression::escape(from) + "(.*?)" + QRegularExpression::escape(to));
-    return pattern.match(text).captured(1);
+    return command.argv().join(' ').contains(hostScript("in_maintenance_session.sh"));
 }
 
 /// False if the script is another one.
@@ -127,14 +127,14 @@ void Simulation::switchover(const QString &leader)
     for (const Host *host : project.withRole(Role::Postgres)) {
         facts[host->name].patroni =
             QJsonObject{{"state", "running"}, {"role", host->name == leader ? "primary" : "replica"}};
-        facts[host->name].postgres->inRecovery = host->name != leader;
+        facts[host->name].postgres.found()->inRecovery = host->name != leader;
     }
 }
 
 void Simulation::carryOut(const Step &step, const Command &command)
 {
     const QStringList argv = command.argv();
-    if (argv.first() == QLatin1String("sh") || argv.first() == QLatin1String("bash"))
+    if ((argv.first() == QLatin1String("sh") || argv.first() == QLatin1String("bash")) && !isInSession(command))
         runScript(step, command);
     else
         runProgram(step, command);
@@ -234,7 +234,8 @@ void Simulation::aptInstall(HostFacts &host, const QString &shown, const QString
 void Simulation::runProgram(const Step &step, const Command &command)
 {
     HostFacts &host = facts[step.host];
-    const QStringList argv = command.argv().mid(command.argv().first() == QLatin1String("env") ? 2 : 0);
+    const QStringList all = command.argv();
+    const QStringList argv = all.mid(isInSession(command) ? all.indexOf("howdah") + 2 : all.first() == u"env" ? 2 : 0);
     const QString &program = argv.first();
     if (program == QLatin1String("install"))
         makeDirectory(host, command);
@@ -461,39 +462,6 @@ void Simulation::pgbackrest(const QStringList &argv)
         update(host.backupInfo, !argv.contains("--repo=2"));
         if (project.backup.second.type != RepositoryType::None)
             update(host.secondBackupInfo, argv.contains("--repo=2"));
-    }
-}
-
-void Simulation::psql(const QStringList &argv, const QByteArray &sql)
-{
-    const QString text = QString::fromUtf8(sql);
-    const QString &database = argv[argv.indexOf("-d") + 1];
-    for (HostFacts &host : facts) {
-        if (!host.postgres)
-            continue;
-        simulatePoolerSql(*host.postgres, text);
-        if (text.contains("CREATE ROLE"))
-            host.postgres->roles << between(text, "rolname = '", "'");
-        if (text.contains("CREATE TABLESPACE")) {
-            const QString name = between(text, "LOCATION %L', '", "'");
-            host.postgres->tablespaces.insert(name, between(text, name + "', '", "'"));
-            if (text.contains("TO PUBLIC"))
-                host.postgres->publicTablespaces << name;
-        }
-        static const QRegularExpression password("(?:ALTER|CREATE) ROLE \"(\\S+)\" .*PASSWORD '(.+)';");
-        if (const QRegularExpressionMatch match = password.match(text); match.hasMatch())
-            host.postgres->passwords.insert(match.captured(1), seenOf(Secret(match.captured(2)), match.captured(1)));
-        if (text.contains("CREATE DATABASE") && !text.contains("CREATE ROLE")) {
-            const QString name = between(text, "OWNER %I', '", "'");
-            const auto isIt = [&](const DatabaseFact &fact) { return fact.name == name; };
-            if (auto &all = host.postgres->databases; std::ranges::none_of(all, isIt))
-                all.push_back({name, between(text, name + "', '", "'"), QStringList{"plpgsql"}});
-        }
-        static const QRegularExpression extension("CREATE EXTENSION IF NOT EXISTS \"(\\S+)\" CASCADE");
-        for (DatabaseFact &fact : host.postgres->databases) {
-            for (auto it = extension.globalMatch(text); fact.name == database && it.hasNext();)
-                fact.extensions << it.next().captured(1);
-        }
     }
 }
 

@@ -62,17 +62,19 @@ protected:
 
 TEST_F(Tools, psql_never_prompts_and_has_a_safe_search_path)
 {
-    EXPECT_EQ(
-        run("psql.sh", "psql=psql; export SHOWN=PGOPTIONS; psql_session /run 5432 jit=off; run_psql -c 'SELECT 1'"),
-        "psql|-XAtqw|-v|ON_ERROR_STOP=1|-c|SELECT 1|-c search_path=pg_catalog -c jit=off\n");
+    const std::string shown =
+        run("psql.sh", "psql=psql; export SHOWN=PGOPTIONS; psql_session /run 5432 jit=off; run_psql -c 'SELECT 1'");
+    EXPECT_TRUE(shown.starts_with("psql|-XAtqw|-v|ON_ERROR_STOP=1|-c|SELECT 1|-c role=none ")) << shown;
+    EXPECT_TRUE(shown.ends_with(" -c search_path=pg_catalog -c jit=off\n")) << shown;
 }
 
 TEST_F(Tools, a_read_only_session_has_time_limits_and_ignores_a_service)
 {
-    EXPECT_EQ(run("psql_read_only.sh", "PGSERVICE=other; psql_read_only_session /run 5433 7 jit=off\n"
-                                       "echo \"$PGHOST $PGPORT $PGCONNECT_TIMEOUT ${PGSERVICE-unset} $PGOPTIONS\""),
-              "/run 5433 7 unset -c search_path=pg_catalog -c statement_timeout=7s -c default_transaction_read_only=on "
-              "-c jit=off\n");
+    const std::string shown =
+        run("psql_read_only.sh", "PGSERVICE=other; psql_read_only_session /run 5433 7 jit=off\n"
+                                 "echo \"$PGHOST $PGPORT $PGCONNECT_TIMEOUT ${PGSERVICE-unset} $PGOPTIONS\"");
+    EXPECT_TRUE(shown.starts_with("/run 5433 7 unset ")) << shown;
+    EXPECT_TRUE(shown.ends_with(" -c statement_timeout=7s -c default_transaction_read_only=on -c jit=off\n")) << shown;
 }
 
 TEST_F(Tools, the_psql_of_a_vendor_is_preferred)

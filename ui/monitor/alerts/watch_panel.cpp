@@ -67,9 +67,11 @@ QString wayOutText(const Alert &alert)
     case AlertKind::RestoreTestOverdue: return WatchPanel::tr("Test restore…");
     case AlertKind::Timeline:
     case AlertKind::Ahead: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);
+    case AlertKind::SlotWithheld: return WatchPanel::tr("Release slot…");
     case AlertKind::PoolerWaiting: return WatchPanel::tr("Show activity");
     case AlertKind::VirtualIpMissing:
     case AlertKind::VirtualIpDuplicate: return WatchPanel::tr("Show logs");
+    case AlertKind::SubscriptionFailing:
     case AlertKind::PoolerDown:
     case AlertKind::PoolerPaused:
     case AlertKind::KeepalivedDown:

@@ -24,19 +24,27 @@ bool isSame(const BackupStatus &a, const BackupStatus &b)
 
 } // namespace
 
-void BackupModel::setBackups(const std::vector<BackupStatus> &backups)
+void BackupModel::setBackups(const std::vector<BackupStatus> &backups, const std::vector<BackupStatus> &earlier)
 {
     std::vector<BackupStatus> newest(backups.rbegin(), backups.rend());
-    if (std::equal(newest.begin(), newest.end(), backups_.begin(), backups_.end(), isSame))
+    newest.insert(newest.end(), earlier.rbegin(), earlier.rend());
+    if (current_ == std::ssize(backups)
+        && std::equal(newest.begin(), newest.end(), backups_.begin(), backups_.end(), isSame))
         return;
     beginResetModel();
     backups_ = std::move(newest);
+    current_ = static_cast<int>(backups.size());
     endResetModel();
 }
 
 const BackupStatus *BackupModel::at(int row) const
 {
     return row >= 0 && row < rowCount() ? &backups_[static_cast<std::size_t>(row)] : nullptr;
+}
+
+QString BackupModel::typeText(int row) const
+{
+    return isEarlier(row) ? tr("%1; PostgreSQL %2, copy only").arg(at(row)->type).arg(at(row)->version) : at(row)->type;
 }
 
 int BackupModel::rowCount(const QModelIndex &parent) const
@@ -61,7 +69,7 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
     case StateRole:
         return index.column() == Finished && backup->failed ? QVariant::fromValue(State::Problem) : QVariant();
     case ChipsRole:
-        return index.column() == Type ? QVariant::fromValue(QList<Chip>{Chip{backup->type, Tone::Neutral}})
+        return index.column() == Type ? QVariant::fromValue(QList<Chip>{Chip{typeText(index.row()), Tone::Neutral}})
                                       : QVariant();
     case Qt::ToolTipRole: return backup->failed ? tr("pgBackRest found page checksum errors") : backup->label;
     case Qt::DisplayRole: break;
@@ -70,7 +78,7 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
     switch (index.column()) {
     case Finished:
         return QDateTime::fromSecsSinceEpoch(backup->stopped).toString(QStringLiteral("yyyy-MM-dd HH:mm:ss"));
-    case Type: return backup->type;
+    case Type: return typeText(index.row());
     case Label: return backup->repository == 1 ? backup->label : tr("%1 (repository 2)").arg(backup->label);
     case Took:
         return backup->started > 0 ? durationText((backup->stopped - backup->started) * 1000) : QStringLiteral("–");

@@ -15,7 +15,9 @@ public:
 
     explicit BackupModel(QObject *parent = nullptr) : QAbstractTableModel(parent) {}
 
-    void setBackups(const std::vector<BackupStatus> &backups);
+    void setBackups(const std::vector<BackupStatus> &backups, const std::vector<BackupStatus> &earlier = {});
+    /// From before a major upgrade or its rollback.
+    [[nodiscard]] bool isEarlier(int row) const { return row >= current_; }
     [[nodiscard]] const BackupStatus *at(int row) const;
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
@@ -24,6 +26,9 @@ public:
     [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
 private:
+    [[nodiscard]] QString typeText(int row) const;
+
+    int current_ = 0;
     std::vector<BackupStatus> backups_; ///< newest first
 };
 

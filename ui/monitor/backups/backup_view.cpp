@@ -142,7 +142,7 @@ void BackupView::refresh()
     const ClusterMonitor &monitor = workspace_.monitor;
     const qint64 now = QDateTime::currentMSecsSinceEpoch();
     const bool exists = monitor.project().backup.type != RepositoryType::None;
-    const bool any = !monitor.status().backups.empty();
+    const bool any = !monitor.status().backups.empty() || !monitor.status().earlierBackups.empty();
     const QString why = readOnly_                           ? tr("Read-only mode is on")
                         : !exists                           ? tr("No backup repository is configured")
                         : monitor.status().leader.isEmpty() ? tr("The cluster has no leader")
@@ -160,15 +160,18 @@ void BackupView::refresh()
     stack_->setCurrentIndex(exists && any ? 0 : 1);
     showChips(now);
     tests_->refresh(monitor, readOnly_);
-    const bool first = model_->rowCount() == 0;
-    model_->setBackups(monitor.status().backups);
-    if (first && any) {
+    const int before = model_->rowCount();
+    model_->setBackups(monitor.status().backups, monitor.status().earlierBackups);
+    if (model_->rowCount() != before && any) {
         table_->resizeColumnsToContents();
-        table_->selectionModel()->setCurrentIndex(model_->index(0, 0), QItemSelectionModel::NoUpdate);
+        if (before == 0)
+            table_->selectionModel()->setCurrentIndex(model_->index(0, 0), QItemSelectionModel::NoUpdate);
     }
     const QDateTime end = QDateTime::fromMSecsSinceEpoch(now, Qt::UTC);
     // The days before the oldest backup would only take space from today.
-    const QDateTime oldest = any ? QDateTime::fromSecsSinceEpoch(monitor.status().backups.front().stopped) : end;
+    const QDateTime oldest = !monitor.status().backups.empty()
+                                 ? QDateTime::fromSecsSinceEpoch(monitor.status().backups.front().stopped)
+                                 : end;
     const QDateTime begin = std::max(end.addDays(-shownDays), std::min(oldest, end).addSecs(-3600));
     std::vector<ClusterEvent> events = monitor.events(begin, end);
     const std::vector<ClusterEvent> stretches =
@@ -215,6 +218,9 @@ void BackupView::showChosen()
     const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup->stopped));
     chosen_->setText(backup->failed
                          ? tr("This backup contains pages with checksum errors and is not counted as restorable.")
+                     : model_->isEarlier(table_->currentIndex().row())
+                         ? tr("This backup is from before the major version changed. You can restore it as a copy, or "
+                              "recover a table or database from it.")
                          : tr("From this backup, you can restore to any time from %1 onward for which WAL is archived. "
                               "This list does not detect missing WAL files; a restore test does.")
                                .arg(end));

@@ -180,7 +180,10 @@ void RestoreDialog::showRepository()
     Restorable period = restorable(status, monitor.facts());
     if (period.archiving) // the restore archives the current WAL first
         period.until = QDateTime::fromSecsSinceEpoch(now, Qt::UTC);
-    target_->setBackups(status.backups);
+    std::vector<BackupStatus> usable =
+        choice() == Choice::Cluster ? std::vector<BackupStatus>() : status.earlierBackups;
+    usable.insert(usable.end(), status.backups.begin(), status.backups.end());
+    target_->setBackups(usable);
     timeline_->setHistory(restorableStretches(period, abandonedTimelines(monitor)), status.backups, now);
     const QDateTime time = target_->time();
     timeline_->setTarget(time.isValid() ? time.toSecsSinceEpoch() : 0);
@@ -223,9 +226,10 @@ void RestoreDialog::showExtract(const RestoreOrder &restore, const ExtractOrder 
 
 void RestoreDialog::look()
 {
+    const bool extracts = choice() == Choice::Extract;
+    target_->offerDrop(extracts);
     showRepository();
     const Result<RecoveryTarget> target = target_->target();
-    const bool extracts = choice() == Choice::Extract;
     const Result<ExtractOrder> extract = extracts ? extract_->order() : ExtractOrder();
     extract_->setShown(extracts);
     setProperty("helpTopic", extracts ? QStringLiteral("recover-table.md") : QStringLiteral("restore.md"));

@@ -33,6 +33,7 @@ TargetField::TargetField(QWidget *parent)
           std::pair{TargetKind::Xid, tr("Transaction ID")}, std::pair{TargetKind::Name, tr("Restore point")},
           std::pair{TargetKind::Backup, tr("End of a backup")}, std::pair{TargetKind::Latest, tr("Latest")}})
         kind_->addItem(title, static_cast<int>(kind));
+    kind_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     kind_->setAccessibleName(tr("Kind of recovery target"));
     backup_->setAccessibleName(tr("Backup"));
     backup_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
@@ -112,6 +113,19 @@ void TargetField::setBackups(const std::vector<BackupStatus> &backups)
         backup_->setItemData(0, backup.stopped, backupEndRole);
     }
     backup_->setCurrentIndex(std::max(0, backup_->findData(selected)));
+}
+
+void TargetField::offerDrop(bool isOffered)
+{
+    const int index = kind_->findData(static_cast<int>(TargetKind::BeforeDrop));
+    if (isOffered && index < 0) {
+        kind_->addItem(tr("Before DROP or TRUNCATE"), static_cast<int>(TargetKind::BeforeDrop));
+    } else if (!isOffered && index >= 0) {
+        const QSignalBlocker blocker(this);
+        if (kind() == TargetKind::BeforeDrop)
+            setKind(TargetKind::Time);
+        kind_->removeItem(index);
+    }
 }
 
 void TargetField::setKind(TargetKind kind)

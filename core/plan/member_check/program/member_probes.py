@@ -126,7 +126,7 @@ class ActivityProbe:
                 self.connection = psycopg.connect(
                     host=SOCKET_DIRECTORY, port=self.settings.port, user="postgres", dbname="postgres", application_name="howdah-check",
                     options="-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
-                            r"-c log_min_duration_statement=-1 -c default_transaction_isolation=read\ committed")
+                            r"-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_isolation=read\ committed")
                 self.connection.autocommit = True
             with self.connection.cursor() as cursor:
                 cursor.execute(ACTIVITY_SQL)

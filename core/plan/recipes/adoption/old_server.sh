@@ -15,7 +15,7 @@ meet() {
 # QUERY [DATABASE]: without conversion, because database names and configuration files are bytes, whatever the encoding of the database.
 sql() (
     psql=$programs/psql psql_wrapper=as_postgres
-    psql_session /var/run/postgresql "$port" statement_timeout=0
+    psql_session /var/run/postgresql "$port"
     export PGDATABASE="${2:-postgres}" PGCLIENTENCODING=SQL_ASCII PGCONNECT_TIMEOUT=10 PGAPPNAME=howdah
     run_psql -c "$1" </dev/null
 )

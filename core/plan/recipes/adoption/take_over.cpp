@@ -80,7 +80,7 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
                 PlanText::tr(
                     "if howdahctl give-back was interrupted, run it again. Otherwise decide which data to keep; %1")
                     .arg(without));
-    else if (!facts.postgres
+    else if (facts.postgres.found() == nullptr
              && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
         decline(
             plan,
@@ -292,7 +292,7 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
     if (primary == nullptr)
         return;
     refuseOtherBeginnings(context, *primary, plan);
-    if (const std::optional<PostgresFacts> &server = context.factsOf(*primary).postgres)
+    if (const PostgresFacts *server = context.factsOf(*primary).postgres.found())
         refuseOtherPasswords(context, *server, plan);
 }
 

@@ -48,13 +48,15 @@ void refuseMovedTablespace(const TablespaceLocation &tablespace, const PostgresF
 void planTablespacesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
-    const PostgresFacts server = facts.postgres.value_or(PostgresFacts());
     StepBuilder step(stepId(host, "tablespaces"), facts, PlanText::tr("Create tablespaces"));
     for (const TablespaceLocation &tablespace : declaredTablespaces(context.project)) {
-        refuseMovedTablespace(tablespace, server, step);
-        const QStringList done =
-            tablespace.name == QLatin1String(tempTablespace) ? server.publicTablespaces : server.tablespaces.keys();
-        if (!done.contains(tablespace.name))
+        if (const PostgresFacts *server = facts.postgres.found())
+            refuseMovedTablespace(tablespace, *server, step);
+        const auto hasIt = [&](const PostgresFacts &server) {
+            return tablespace.name == QLatin1String(tempTablespace) ? server.publicTablespaces.contains(tablespace.name)
+                                                                    : server.tablespaces.contains(tablespace.name);
+        };
+        if (facts.postgres.lacks(hasIt))
             step.add(Act::always(
                 PlanText::tr("Create tablespace %1 in %2").arg(tablespace.name, tablespace.directory),
                 {psqlOn(context, host, QStringLiteral("postgres")).withInput(tablespaceSql(tablespace).toUtf8())}));

@@ -5,6 +5,7 @@
 
 #include "core/base/text_diff.h"
 #include "core/facts/postgres/unmet_settings.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/project/start_parameters.h"
 #include "core/resource/act.h"
 #include "core/tools/tool_calls.h"
@@ -118,6 +119,26 @@ bool isArchivingUnknown(const PlanContext &context)
            });
 }
 
+/// Only the DBA releases a withheld slot. While no member reports the configuration, any slot of existing data may be withheld.
+void leaveWithheldSlots(const PlanContext &context, YamlNode::Map &wanted)
+{
+    const auto entry = std::ranges::find_if(wanted, [](const auto &pair) { return pair.first == declaredSlotsKey; });
+    if (entry == wanted.end())
+        return;
+    bool isKnown = !context.initialized && !context.project.backup.startFromBackup;
+    QStringList withheld;
+    for (const HostFacts &host : context.facts) {
+        isKnown = isKnown || host.patroniConfig;
+        withheld += slotNames(withheldSlotsIn(host.patroniConfig.value_or(QJsonObject())));
+    }
+    YamlNode::Map rest = std::get<YamlNode::Map>(entry->second.storage());
+    std::erase_if(rest, [&](const auto &slot) { return !isKnown || withheld.contains(slot.first); });
+    if (rest.empty())
+        wanted.erase(entry);
+    else
+        entry->second = rest;
+}
+
 /// Is a running cluster archived into the repository for the first time, or again?
 bool beginsToArchive(const PlanContext &context)
 {
@@ -206,6 +227,7 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
     if (context.leader == nullptr)
         return;
     YamlNode::Map wanted = dynamicConfig(context);
+    leaveWithheldSlots(context, wanted);
     if (settingsComeFirst(context)) {
         planSettings(context, partOf(wanted, true), plan);
         wanted = partOf(wanted, false);

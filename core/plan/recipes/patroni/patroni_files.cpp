@@ -8,6 +8,7 @@
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
@@ -324,7 +325,7 @@ Map dynamicConfig(const PlanContext &context)
     if (!othersIgnoreSlots(context))
         config.emplace_back(ignoredSlots, List{Map{{QStringLiteral("type"), "logical"}}});
     if (!project.postgres.logicalSlots.empty())
-        config.emplace_back(QStringLiteral("slots"), permanentSlots(project.postgres.logicalSlots));
+        config.emplace_back(declaredSlotsKey, permanentSlots(project.postgres.logicalSlots));
     return config;
 }
 
@@ -353,6 +354,8 @@ Map patroniConfig(const PlanContext &context, const Host &host)
         // Patroni reads a timeline as the replication role. Where the power goes before that is made, nobody could lead, and so nobody make it.
         if (key == QLatin1String("check_timeline"))
             value = false;
+        if (key == declaredSlotsKey && project.backup.startFromBackup)
+            key = withheldSlotsKey;
     }
     // Messages stay English whatever the locale: the causes that are told are read from them.
     List initdb = {Map{{QStringLiteral("encoding"), "UTF8"}}, Map{{QStringLiteral("locale"), project.postgres.locale}},

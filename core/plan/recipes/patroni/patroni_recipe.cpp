@@ -229,7 +229,7 @@ bool mayBeginAnew(const PlanContext &context, const Host &host, MemberStart star
 /// Does PostgreSQL answer here, and not to Patroni? One that cannot log in takes no new settings over either, until it is started again.
 bool isLockedOut(const HostFacts &facts)
 {
-    return facts.postgres && facts.patroni
+    return facts.postgres.found() != nullptr && facts.patroni
            && facts.patroni->value(QLatin1String("state")).toString() == QLatin1String("unknown");
 }
 

@@ -60,7 +60,8 @@ bool sharesASecret(const PlanContext &context)
 {
     const Secrets &secrets = context.inputs.secrets;
     const HostFacts &leader = context.factsOf(*context.leader);
-    const QMap<QString, Secret> stored = leader.postgres ? leader.postgres->passwords : QMap<QString, Secret>();
+    const PostgresFacts *server = leader.postgres.found();
+    const QMap<QString, Secret> stored = server != nullptr ? server->passwords : QMap<QString, Secret>();
     for (const PasswordRole &account : passwordRoles(context.project)) {
         for (const QString &name : {account.secret, secret_name::replaced(account.secret)}) {
             if (opensRole(secrets.value(name), account.role, stored.value(account.role)))
@@ -84,7 +85,14 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
 {
     const HostFacts &leader = context.factsOf(*context.leader);
     const bool areKnown = !context.secret(secret_name::superuser).isEmpty(); // a check goes without
-    if (!areKnown || !leader.postgres || leader.postgres->passwords.isEmpty() || sharesASecret(context))
+    const PostgresFacts *server = leader.postgres.found();
+    if (areKnown && leader.postgres.fault() && !sharesASecret(context))
+        plan.refuse(
+            refusal("host-unreadable",
+                    PlanText::tr("could not read the roles, databases and tablespaces on %1: %2")
+                        .arg(leader.host, *leader.postgres.fault()),
+                    PlanText::tr("Check that the user postgres can connect on %1, then try again.").arg(leader.host)));
+    if (!areKnown || server == nullptr || server->passwords.isEmpty() || sharesASecret(context))
         return;
     plan.refuse(refusal(
         "outdated-secrets",

@@ -181,6 +181,10 @@ void planClone(const PlanContext &context, PlanBuilder &plan)
     // This also stops a clone whose own repository is the source's under another address.
     refuseOldBackups(context, step);
     step.addChange(restoreSource(context, source, *target));
+    step.note(
+        {{PlanText::tr("disables all subscriptions in the clone, and copies none of the source's replication slots"),
+          PlanText::tr("the source and its subscribers are not affected; to subscribe from the clone, create a new "
+                       "subscription")}});
     // Patroni starts the server as a standby, whose restore_command would wait for the stanza.
     if (project.backup.type != RepositoryType::None)
         step.add(Act::always(PlanText::tr("Create stanza %1 in the repository").arg(project.cluster),

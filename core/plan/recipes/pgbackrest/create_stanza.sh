@@ -1,10 +1,12 @@
 # shellcheck shell=sh
 # Makes pgBackRest's stanza, or the rest of one that was cut off.
 #
-# STANZA OPTIONS…, which are those of stanza-create
+# PORT STANZA OPTIONS…, which are those of stanza-create
 . core/tools/scripts/pgbackrest.sh
-stanza=$1
-shift
+. core/tools/scripts/maintenance_session.sh
+maintenance_session /var/run/postgresql "$1"
+stanza=$2
+shift 2
 # The repo-* commands below do not take stanza options, but must use the same configuration file.
 for option; do
     case $option in --config=*) export PGBACKREST_CONFIG="${option#*=}" ;; esac

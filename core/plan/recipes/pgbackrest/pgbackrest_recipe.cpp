@@ -131,7 +131,8 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     });
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
     const Command create = createStanza(context.project);
-    const Command check = pgbackrestCall(context.project.cluster, {QStringLiteral("check")}).within(120s);
+    const Command check =
+        pgbackrestCall(context.project.cluster, context.project.postgres.port, {QStringLiteral("check")}).within(120s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
@@ -186,13 +187,14 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "patroni"));
     }
-    step.add(Act{title,
-                 [isThere](const HostFacts &) { return isThere; },
-                 {pgbackrestCall(context.project.cluster, firstBackupWords(context, repository))
-                      .detached(QLatin1String(name))
-                      .within(24h)},
-                 {},
-                 {}});
+    step.add(Act{
+        title,
+        [isThere](const HostFacts &) { return isThere; },
+        {pgbackrestCall(context.project.cluster, context.project.postgres.port, firstBackupWords(context, repository))
+             .detached(QLatin1String(name))
+             .within(24h)},
+        {},
+        {}});
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(step));
 }
@@ -211,10 +213,14 @@ void addSchedule(const PlanContext &context, const Host &host, const Repository 
                    {QStringLiteral("bin_dir"), context.platformOf(host).binDir},
                    {QStringLiteral("pg_port"), QString::number(context.project.postgres.port)}};
     std::vector<ManagedFile> files;
-    if (repository.number == 1)
+    if (repository.number == 1) {
+        const QString root = QStringLiteral("root");
+        const QString session =
+            QStringLiteral("#!/bin/sh\n# Written by Howdah.\n") + hostScript("in_maintenance_session.sh");
         files.push_back({QLatin1String(ClusterPaths::leadsHere),
-                         Secret(renderTemplate(QStringLiteral("leads-here"), {})), QStringLiteral("root"),
-                         QStringLiteral("root"), 0755});
+                         Secret(renderTemplate(QStringLiteral("leads-here"), {})), root, root, 0755});
+        files.push_back({QLatin1String(ClusterPaths::maintenanceSession), Secret(session), root, root, 0755});
+    }
     files.push_back({ClusterPaths::unitFile(repository.service(cluster)),
                      Secret(renderTemplate(QStringLiteral("pgbackrest_CLUSTER@.service"), values))});
     QStringList timers;
@@ -302,8 +308,10 @@ void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &p
 
 Command createStanza(const Project &project, const QStringList &options)
 {
-    const Command plain = pgbackrestCall(project.cluster, options + QStringList{QStringLiteral("stanza-create")});
-    return Command::script(hostScript("create_stanza.sh"), QStringList{project.cluster} + options)
+    const Command plain =
+        pgbackrestCall(project.cluster, project.postgres.port, options + QStringList{QStringLiteral("stanza-create")});
+    return Command::script(hostScript("create_stanza.sh"),
+                           QStringList{QString::number(project.postgres.port), project.cluster} + options)
         .as(QStringLiteral("postgres"))
         .within(120s)
         .shownAs(PlanText::tr("%1 (adds backup.info if an earlier attempt was interrupted)").arg(plain.display()));

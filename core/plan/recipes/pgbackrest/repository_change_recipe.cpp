@@ -83,7 +83,8 @@ void planRepositoryChange(const PlanContext &context, PlanBuilder &plan)
             planAccessTest(context, *member, plan);
         step.needs(stepId(*member, "repository-test"));
     }
-    if (!archivesAlready(context, leader) || !facts.postgres || facts.postgres->inRecovery)
+    if (!archivesAlready(context, leader)
+        || facts.postgres.lacks([](const PostgresFacts &server) { return !server.inRecovery; }))
         return;
     for (const Repository &repository : repositoriesOf(context.project)) {
         if (!configuredRepository(pgbackrestConfigOn(facts), context.project.cluster, repository.number)

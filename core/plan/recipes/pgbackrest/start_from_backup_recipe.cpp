@@ -2,8 +2,10 @@
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/patroni/slot_commands.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/verified_restore.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/project/repositories.h"
 #include "core/resource/act.h"
 #include "core/tools/host_script.h"
@@ -116,7 +118,17 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
     StepBuilder step(stepId(leader, "restore"), context.factsOf(leader), PlanText::tr("Restore the latest backup"));
     step.needs({stepId(leader, "packages"), stepId(leader, "disks"), stepId(leader, "patroni-files")});
     refuseRunningPatroni(context, step);
+    // With a new etcd, the bootstrap section of Patroni's file withholds them.
+    const std::vector<LogicalSlot> &declared = context.project.postgres.logicalSlots;
+    if (!declared.empty() && std::ranges::any_of(context.facts, [](const HostFacts &host) {
+            return host.patroniKeys && host.patroniKeys->configured;
+        }))
+        step.add(Act::always(PlanText::tr("Withhold the logical replication slots"), {withholdSlots(context.project)}));
     step.add(RestoreFromBackup{&context.project, data, context.platformOf(leader).binDir});
+    if (!declared.empty())
+        step.note({{PlanText::tr("withholds these logical replication slots: %1")
+                        .arg(slotNames(declared).join(QStringLiteral(", "))),
+                    PlanText::tr("reset their consumers, and then run howdahctl release-slots")}});
     step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
                                       {context.backupLogDirectory(leader)}));
     plan.add(std::move(step));

@@ -12,12 +12,14 @@ namespace {
 
 bool isAnsweringPrimary(const HostFacts &facts)
 {
-    return facts.postgres && !facts.postgres->inRecovery;
+    const PostgresFacts *server = facts.postgres.found();
+    return server != nullptr && !server->inRecovery;
 }
 
 QString presentPoolerFunction(const HostFacts &facts)
 {
-    return facts.postgres ? facts.postgres->poolerFunction : QString();
+    const PostgresFacts *server = facts.postgres.found();
+    return server != nullptr ? server->poolerFunction : QString();
 }
 
 /// The statements wait for no replica, like those that set a password.
@@ -89,7 +91,10 @@ void planPoolerRole(const PlanContext &context, PlanBuilder &plan)
     }
     const HostFacts &facts = context.factsOf(leader);
     // If the next leader is not known, a later plan checks the role.
-    if (isAnsweringPrimary(facts) ? presentPoolerFunction(facts) == poolerFunctionBody() : nobodyLeads(context))
+    const auto hasFunction = [](const PostgresFacts &server) {
+        return !server.inRecovery && server.poolerFunction == poolerFunctionBody();
+    };
+    if (!facts.postgres.lacks(hasFunction) || (!isAnsweringPrimary(facts) && nobodyLeads(context)))
         return;
     StepBuilder step(stepId(leader, "pooler-role"), facts, PlanText::tr("Create the pooler's role"));
     // The settings restrict the role to the load balancers.

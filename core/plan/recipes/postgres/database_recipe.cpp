@@ -38,27 +38,47 @@ QString ownerOf(const Database &database)
     return database.owner.isEmpty() ? QStringLiteral("postgres") : database.owner;
 }
 
-const DatabaseFact *databaseNamed(const HostFacts &facts, const QString &name)
+const DatabaseFact *databaseNamed(const PostgresFacts &server, const QString &name)
 {
-    if (!facts.postgres)
-        return nullptr;
-    const auto &databases = facts.postgres->databases;
-    const auto found =
-        std::find_if(databases.begin(), databases.end(), [&](const DatabaseFact &fact) { return fact.name == name; });
-    return found == databases.end() ? nullptr : &*found;
+    const auto found = std::ranges::find(server.databases, name, &DatabaseFact::name);
+    return found == server.databases.end() ? nullptr : &*found;
 }
 
-bool hasRole(const HostFacts &facts, const QString &role)
+bool lacksRole(const HostFacts &facts, const QString &role)
 {
-    return facts.postgres && facts.postgres->roles.contains(role);
+    return facts.postgres.lacks([&](const PostgresFacts &server) { return server.roles.contains(role); });
 }
 
-bool hasEverything(const HostFacts &facts, const QString &database, const QStringList &wanted)
+bool lacksDatabaseOrExtension(const HostFacts &facts, const QString &database, const QStringList &wanted)
 {
-    const DatabaseFact *found = databaseNamed(facts, database);
-    return found != nullptr && std::all_of(wanted.begin(), wanted.end(), [&](const QString &extension) {
-               return found->extensions.contains(extension);
-           });
+    const auto hasAll = [&](const QStringList &installed) {
+        return std::ranges::all_of(wanted, [&](const QString &extension) { return installed.contains(extension); });
+    };
+    return facts.postgres.lacks([&](const PostgresFacts &server) {
+        const DatabaseFact *found = databaseNamed(server, database);
+        return found != nullptr && !found->extensions.lacks(hasAll);
+    });
+}
+
+void postponeUnread(const PlanContext &context, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(*context.leader);
+    const QString hint =
+        PlanText::tr("Check that the user postgres can connect on %1, then try again.").arg(facts.host);
+    if (const std::optional<QString> &fault = facts.postgres.fault())
+        plan.postpone(refusal(
+            "host-unreadable",
+            PlanText::tr("could not read the roles, databases and tablespaces on %1: %2").arg(facts.host, *fault),
+            hint));
+    const PostgresFacts *server = facts.postgres.found();
+    for (const Database &database : context.project.postgres.databases) {
+        const DatabaseFact *found = server == nullptr ? nullptr : databaseNamed(*server, database.name);
+        if (found != nullptr && found->extensions.fault() && !database.extensions.isEmpty())
+            plan.postpone(refusal(
+                "host-unreadable",
+                PlanText::tr("could not read the extensions of database %1 on %2").arg(database.name, facts.host),
+                hint));
+    }
 }
 
 QString createDatabaseSql(const Database &database)
@@ -92,7 +112,8 @@ Command untilItAnswers(const Command &psql)
 void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(*context.leader);
-    const bool serverAnswers = context.initialized && facts.postgres && !facts.postgres->inRecovery;
+    const PostgresFacts *server = facts.postgres.found();
+    const bool serverAnswers = context.initialized && server != nullptr && !server->inRecovery;
     const bool mayBeUnfinished = !context.initialized && mayBeIncomplete(context, *context.leader);
     const bool isRestored = startsFromBackup(context) || clonesSource(context); // perhaps of a cluster with other roles
     if (!serverAnswers && !mayBeUnfinished && !isRestored)
@@ -103,7 +124,7 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     if (!serverAnswers)
         step.needs(stepId(*context.leader, "patroni"));
     const auto add = [&](const QString &role, const char *secret, const QString &attributes, const QString &more) {
-        if (hasRole(facts, role))
+        if (!lacksRole(facts, role))
             return;
         const Secret create =
             createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);
@@ -157,7 +178,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
         return unlessFollowing ? withSql(untilItAnswers(once)) : once;
     };
     for (const QString &owner : databaseOwners(context.project)) {
-        if (hasRole(facts, owner))
+        if (!lacksRole(facts, owner))
             continue;
         const Secret create =
             createRoleSql(context, owner, context.inputs.secrets.value(secret_name::databaseOwner(owner)));
@@ -186,7 +207,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                 ? PlanText::tr("Create database %1").arg(database.name)
                 : PlanText::tr("Create database %1 with %2").arg(database.name, extensions.join(QStringLiteral(", "))),
             [name = database.name, extensions](const HostFacts &found) {
-                return hasEverything(found, name, extensions);
+                return !lacksDatabaseOrExtension(found, name, extensions);
             },
             commands,
             {},
@@ -204,8 +225,9 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr)
         return;
+    postponeUnread(context, plan);
     planPatroniRoles(context, plan);
-    if (isAdopted(context.project) && (nobodyLeads(context) || !context.factsOf(*context.leader).postgres))
+    if (isAdopted(context.project) && (nobodyLeads(context) || context.factsOf(*context.leader).postgres.isAbsent()))
         return; // nothing is made there unseen; the next plan sees it
     if (!nobodyLeads(context)) {
         planDatabasesOn(context, *context.leader, plan);

@@ -13,13 +13,14 @@ void planLostSlots(const PlanContext &context, PlanBuilder &plan)
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     for (const Host *host : members) {
         const HostFacts &facts = context.factsOf(*host);
-        if (!facts.postgres || awaitsTakeOver(context, *host))
+        const PostgresFacts *server = facts.postgres.found();
+        if (server == nullptr || awaitsTakeOver(context, *host))
             continue;
         StepBuilder step(stepId(*host, "lost-slots"), facts, PlanText::tr("Recreate invalidated replication slots"));
         step.needs(stepId(*host, "patroni"));
         for (const Host *member : members) {
             const QString slot = memberSlotName(member->name);
-            if (!facts.postgres->lostSlots.contains(slot))
+            if (!server->lostSlots.contains(slot))
                 continue;
             const QString sql = recreateLostSlotSql(slot);
             step.add(Act::always(PlanText::tr("Drop and recreate the replication slot of %1").arg(member->name),

@@ -58,14 +58,15 @@ void planPasswords(const PlanContext &context, PlanBuilder &plan)
         return;
     }
     const HostFacts &facts = context.factsOf(*context.leader);
-    if (!facts.postgres || facts.postgres->inRecovery)
+    const PostgresFacts *server = facts.postgres.found();
+    if (server == nullptr || server->inRecovery)
         return;
     StepBuilder step(stepId(*context.leader, "passwords"), facts, PlanText::tr("Set role passwords"));
     for (const PasswordRole &account : passwordRoles(context.project)) {
         const Secret password = context.inputs.secrets.value(account.secret);
-        if (password.isEmpty() || !facts.postgres->roles.contains(account.role))
+        if (password.isEmpty() || !server->roles.contains(account.role))
             continue; // who is missing is made with it
-        const Secret stored = facts.postgres->passwords.value(account.role);
+        const Secret stored = server->passwords.value(account.role);
         const bool fits = opensRole(password, account.role, stored);
         if (isSettled(context, account, stored, fits))
             continue;

@@ -54,6 +54,9 @@ std::vector<Note> switchoverNotes(const PlanContext &context)
     if (leader.member && !leader.member->complete)
         notes.push_back({PlanText::tr("empties all unlogged tables; not every database could be checked for them"),
                          PlanText::tr("to keep their contents, run ALTER TABLE … SET LOGGED first")});
+    if (leader.member && leader.member->skipped)
+        notes.push_back({PlanText::tr("may promote a member that lacks a library; the databases were not compared"),
+                         PlanText::tr("run howdahctl status first")});
     for (const Host *host : context.project.withRole(Role::Postgres)) {
         if (host == context.leader || host->tags.noFailover)
             continue;

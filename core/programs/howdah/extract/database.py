@@ -5,9 +5,10 @@ import time
 from typing import Any, Dict
 
 from howdah.extract.order import EXTRACT
-from howdah.extract.transfer import Connection, require_load_space, sql_name, sql_string, transfer
+from howdah.extract.transfer import Connection, require_load_space, transfer
 from howdah.process import Stop
 from howdah.server.member import psql
+from howdah.server.sql import sql_name, sql_string
 
 INTERIM_DATABASE = "howdah_incomplete_recovery"
 
@@ -30,6 +31,7 @@ class RecoveredDatabase:
         self.report: Dict[str, Any] = {
             "tables": sum(table["is_root"] for table in tables), "rows": source.count_rows(counted),
             "unlogged": [table["name"] for table in tables if table["relpersistence"] == "u"],
+            "reordered": source.reordered_tables("IS NOT NULL"),
             "subscriptions": source.column("SELECT subname FROM pg_subscription JOIN pg_database d ON d.oid = subdbid "
                                            "WHERE datname = current_database() ORDER BY 1")}
 

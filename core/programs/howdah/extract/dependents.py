@@ -3,7 +3,8 @@
 import json
 from typing import Dict, List
 
-from howdah.extract.transfer import Connection, sql_string
+from howdah.extract.transfer import Connection
+from howdah.server.sql import sql_string
 
 LONGEST_RESULT = 30000  # bytes; Howdah keeps the last 64 KiB of the output
 

@@ -15,14 +15,15 @@ from typing import Any, Dict, List, Union
 from howdah.extract.database import RecoveredDatabase
 from howdah.extract.order import EXTRACT
 from howdah.extract.table import RecoveredTable, check_table_destination
-from howdah.extract.transfer import Connection, MIB, sql_name, transfer
+from howdah.extract.transfer import Connection, MIB, transfer
 from howdah.process import Stop, output_of, run, unwind_on_sigterm
 from howdah.server.member import MEMBER, program
 from howdah.server.private import Server
 from howdah.server.settings import lock_settings
+from howdah.server.sql import sql_name
 
 ORDERS = [EXTRACT]
-LONGEST_LIST = 20
+MOST_NAMES = 50  # in one list of the result; the last entry counts the rest
 
 
 def checked_leader() -> Connection:
@@ -61,7 +62,10 @@ def extract(socket: str) -> Dict[str, Any]:
         subject.load(checked_leader())
     else:
         subject.report.update(dump_to_file(source, subject.selection() if isinstance(subject, RecoveredTable) else []))
-    return {key: value[:LONGEST_LIST] if isinstance(value, list) and key != "missing" else value for key, value in subject.report.items()}
+    for names in subject.report.values():
+        if isinstance(names, list) and len(names) > MOST_NAMES and isinstance(names[0], str):
+            names[MOST_NAMES:] = ["(+%d)" % (len(names) - MOST_NAMES)]
+    return subject.report
 
 
 def main() -> None:

@@ -6,9 +6,10 @@ from typing import Any, Dict, List, Set, Tuple
 
 from howdah.extract.dependents import missing_dependents
 from howdah.extract.order import EXTRACT
-from howdah.extract.transfer import Connection, require_load_space, sql_name, sql_string, transfer
+from howdah.extract.transfer import Connection, require_load_space, transfer
 from howdah.process import Stop
 from howdah.server.member import psql
+from howdah.server.sql import sql_name, sql_string
 
 LOADING_ROLE = "howdah_recovery"
 NAMES_IN_USE = "SELECT nspname, name FROM pg_namespace n JOIN (SELECT relnamespace, relname FROM pg_class UNION ALL SELECT typnamespace, typname " \
@@ -68,7 +69,7 @@ class RecoveredTable:
         self.family = "IN (%s)" % ", ".join("%d::oid" % oid for oid in family)
         self.refuse_unsupported()
         self.report: Dict[str, Any] = {
-            "tables": 1, "rows": source.count_rows([sql_name(*self.old)]),
+            "tables": 1, "rows": source.count_rows([sql_name(*self.old)]), "reordered": source.reordered_tables(self.family),
             "unlogged": source.column("SELECT oid::regclass::text FROM pg_class WHERE relpersistence = 'u' AND oid " + self.family)}
 
     def refuse_unsupported(self) -> None:

@@ -11,23 +11,9 @@ from howdah.extract.order import EXTRACT
 from howdah.process import Stop
 from howdah.server.member import MEMBER, program, psql, session
 from howdah.server.space import reserve_of
+from howdah.server.sql import sql_string, tool_error
 
 MIB = 1 << 20
-
-
-def sql_name(*parts: str) -> str:
-    """A quoted identifier. As a pattern of pg_dump, it matches only that name."""
-    return ".".join('"%s"' % part.replace('"', '""') for part in parts)
-
-
-def sql_string(text: str) -> str:
-    return "E'%s'" % text.replace("\\", "\\\\").replace("'", "''")
-
-
-def tool_error(stderr: str) -> str:
-    """The server's message, or else the tool's first line."""
-    found = re.search(r"(?:ERROR|FATAL):\s+(.*)", stderr)
-    return found.group(1) if found else stderr.strip().split("\n")[0]
 
 
 class Connection:
@@ -63,6 +49,20 @@ class Connection:
             "SELECT spcname, sum(pg_table_size(c.oid))::int8 AS size FROM pg_class c LEFT JOIN pg_index ON indexrelid = c.oid "
             "JOIN pg_database d ON datname = current_database() JOIN pg_tablespace t ON t.oid = coalesce(nullif(reltablespace, 0), dattablespace) "
             "WHERE relkind IN ('r', 'm', 'i') AND relnamespace <> 'pg_toast'::regnamespace AND coalesce(indrelid, c.oid) %s GROUP BY 1" % condition)}
+
+    def reordered_tables(self, condition: str) -> List[str]:
+        """Of the tables whose OID meets the condition. A dump creates an inheritance child with the columns of its parents first."""
+        tables = {row["name"]: row for row in self.rows(
+            "SELECT oid::regclass::text AS name, "
+            "ARRAY(SELECT attname FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum) AS columns, "
+            "ARRAY(SELECT inhparent::regclass::text FROM pg_inherits WHERE inhrelid = c.oid AND inhparent {0} ORDER BY inhseqno) AS parents "
+            "FROM pg_class c WHERE relkind IN ('r', 'f') AND NOT relispartition AND oid {0} "
+            "AND oid IN (SELECT unnest(ARRAY[inhrelid, inhparent]) FROM pg_inherits)".format(condition))}
+
+        def dumped_columns(name: str) -> List[str]:
+            return list(dict.fromkeys([column for parent in tables[name]["parents"] for column in dumped_columns(parent)] + tables[name]["columns"]))
+
+        return sorted(name for name, table in tables.items() if dumped_columns(name) != table["columns"])
 
     def start(self, tool: str, options: List[str], **streams: Any) -> "subprocess.Popen[bytes]":
         # A bare name that contains "=" would be read as a connection string.

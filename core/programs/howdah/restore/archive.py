@@ -96,11 +96,15 @@ class Archive:
         names = (self.segment(timeline, number) for number in range(self.number(backup["archive"]["start"]), last + 1))
         return next((name for name in names if name not in self.segments), None)
 
+    @staticmethod
+    def fetch(segment: str, file: str) -> None:
+        if run(["sh", "-c", fetch_command().replace("%f", segment).replace("%p", file)]).returncode != 0:
+            raise Stop("restore-fetch", segment)
+
     def commits_in(self, segment: str) -> List[Commit]:
         if segment not in self.commits:
             file = self.scratch + "/" + segment
-            if run(["sh", "-c", fetch_command().replace("%f", segment).replace("%p", file)]).returncode != 0:
-                raise Stop("restore-fetch", segment)
+            self.fetch(segment, file)
             dump = run([program("pg_waldump"), "--rmgr=Transaction", file])
             os.unlink(file)
             text = dump.stdout if re.search("WAL record|could not find", dump.stderr) else output_of(dump)  # the end of the WAL is an error, too

@@ -18,7 +18,8 @@ from howdah.server.member import MEMBER, program
 from howdah.server.settings import ISOLATION
 from howdah.server.space import SpaceWatch
 
-DAMAGE_CODES = (26, 29, 55, 95)  # pgBackRest: checksum, format, missing file, decryption
+MISSING_FILE = 55
+DAMAGE_CODES = (26, 29, MISSING_FILE, 95)  # pgBackRest: checksum, format, missing file, decryption
 
 
 def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
@@ -82,6 +83,8 @@ def restore_files(backup: Backup, target: List[str]) -> bytes:
             "--log-level-console=detail", *target, *([] if "--type=immediate" in target else ["--target-timeline=current"]),
             *(["--target-action=promote"] if target else []), "restore"]
     status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0))
+    if status == MISSING_FILE:  # before pgBackRest 2.59, an SFTP socket error has this code too
+        status = run_watched(argv, [MEMBER.copy, *parts.values()])
     if status in DAMAGE_CODES:
         raise Damaged()
     if status != 0:

@@ -8,6 +8,7 @@ from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, TIME, output_of, parse_lsn, parse_time, run, time_text, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command
+from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
 from howdah.restore.live_state import apply_passwords, live_state
 from howdah.restore.order import RESTORE
@@ -157,7 +158,15 @@ class Restore:
             return bool(backup["label"] == RESTORE.target_value)
         return not self.ends_after_target(backup) and (not self.timeline or self.archive.contains(self.timeline, backup))
 
+    def aim_before_drop(self) -> None:
+        drops = DropSearch(self.archive, self.timeline).run()
+        self.kind, self.position, RESTORE.target_exclusive = "lsn", drops[0][1].lsn, True
+        RESTORE.target_value = "%X/%X" % divmod(self.position, 1 << 32)
+        self.report["drops"] = [dict(command=command, time=time_text(commit.time), xid=commit.xid) for command, commit in drops[:5]]
+
     def run(self) -> None:
+        if self.kind == "before-drop":
+            self.aim_before_drop()
         for backup in self.archive.backups:
             if not self.is_candidate(backup):
                 continue

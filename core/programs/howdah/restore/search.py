@@ -5,7 +5,7 @@ import re
 from typing import Iterator, List, Optional, Tuple
 
 from howdah.process import Stop, output_of, parse_lsn, run
-from howdah.restore.archive import Archive, fetch_command
+from howdah.restore.archive import Archive
 from howdah.server.member import program
 
 
@@ -17,8 +17,7 @@ def wal_records(archive: Archive, timeline: int, segments: List[str], manager: s
             print("searching WAL segment " + segment)
             file = "%s/%08X%s" % (archive.scratch, timeline, segment[8:])  # pg_waldump does not follow a timeline switch
             files.insert(0, file)
-            if run(["sh", "-c", fetch_command().replace("%f", segment).replace("%p", file)]).returncode != 0:
-                raise Stop("restore-fetch", segment)
+            archive.fetch(segment, file)
             is_adjacent = len(files) > 1 and archive.number(files[1][-24:]) == archive.number(segment) + 1
             dump = run([program("pg_waldump"), "--rmgr=" + manager, *files[:2 if is_adjacent else 1]])
             if len(files) > 1:

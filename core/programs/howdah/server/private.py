@@ -50,7 +50,7 @@ class Server:
 
     def read_log(self) -> None:
         for line in self.process.stdout or []:
-            if re.search("the database system is (starting up|not .*accepting)|Hot standby mode is disabled", line):  # the answers to opens()
+            if re.search("the database system is (starting up|not .*accepting)|Hot standby mode is disabled|waiting for WAL to", line):  # repeated
                 continue
             print(line, end="")
             if "restored log file" not in line:

@@ -69,9 +69,10 @@ def rehearse(scratch: str) -> None:
         seconds = time.monotonic() - began
         figures = dict(upgrade_seconds=seconds, transfer_bytes=size, statistics_seconds=measure_statistics(scratch), finished=int(time.time()))
         figures.update({"from": UPGRADE.old_version, "to": UPGRADE.new_version})
+        warnings = [finding for finding in FINDINGS if finding["code"] in ("statistics", "extension-update")]
         with as_root():  # A later upgrade reads these figures, from any computer.
             os.makedirs(os.path.dirname(REHEARSAL.rehearsal_file), 0o700, exist_ok=True)
-            write_synced(REHEARSAL.rehearsal_file, json.dumps(dict(figures, findings=FINDINGS)).encode())
+            write_synced(REHEARSAL.rehearsal_file, json.dumps(dict(figures, findings=warnings)).encode())
         print_report(**figures)
     finally:
         remove_copy()

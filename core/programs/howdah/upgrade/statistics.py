@@ -2,9 +2,9 @@
 
 from typing import List
 
-from howdah.extract.transfer import tool_error
 from howdah.process import run
 from howdah.server.member import program, psql, session
+from howdah.server.sql import tool_error
 from howdah.upgrade.common import database_names, query_values
 from howdah.upgrade.order import UPGRADE
 

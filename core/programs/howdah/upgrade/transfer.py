@@ -68,10 +68,16 @@ def send_to_replica(name: str, address: str, files: NewFiles, scratch: str) -> N
 
 def send(scratch: str) -> None:
     prepare_client(scratch)
-    files, position = NewFiles(), stop_position()
-    for name, text in (("position", position), ("complete", position), ("relations", json.dumps(files.relations))):
-        write_synced(scratch + "/" + name, text.encode())
+    for name in ("position", "complete"):
+        write_synced(scratch + "/" + name, stop_position().encode())
     with concurrent.futures.ThreadPoolExecutor(len(TRANSFER.replicas)) as pool:
+        scan = pool.submit(NewFiles)
+        while concurrent.futures.wait([scan], PATIENCE / 3).not_done:  # a replica stops waiting for a silent leader
+            for address in TRANSFER.replicas.values():
+                with contextlib.suppress(OSError):
+                    connect_to_replica(address).close()
+        files = scan.result()
+        write_synced(scratch + "/relations", json.dumps(files.relations).encode())
         for transfer in [pool.submit(send_to_replica, name, address, files, scratch) for name, address in TRANSFER.replicas.items()]:
             transfer.result()
 

@@ -48,7 +48,8 @@ def restore_database_schema(socket: str, database: str) -> None:
             subject = "%s %s" % (creating.group(1).lower(), creating.group(2))
         elif error:
             cause = error.group(1)
-            is_consequence = any(name in cause + subject for name in failed) or (has_finding("library", "timescaledb") and "could not access file" in cause)
+            is_consequence = (any(re.search(r"(?<!\w)%s(?!\w)" % re.escape(name), cause + " " + subject) for name in failed)
+                              or (has_finding("library", "timescaledb") and "could not access file" in cause))
             failed.append(re.sub(r"\(.*", "", subject.partition(".")[2] or subject) or cause)
             if not is_consequence:
                 add_finding(*(("newer-minor", "") if "pg_attver" in cause else ("schema", subject)), cause, database)

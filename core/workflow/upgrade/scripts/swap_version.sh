@@ -34,6 +34,16 @@ if [ "$incoming" = .upgrading ]; then # what pg_upgrade has read; the new versio
         as_postgres rm -rf --one-file-system "$1$incoming/$link/PG_${from}_"*
     done
 fi
+# After a rollback, the consumer of a logical slot is ahead of it, and would skip rows. The state file has the OID of a logical slot's
+# database at byte 80, and PostgreSQL removes a slot whose name ends in .tmp.
+case $incoming in .before-upgrade-*)
+    for slot in "$1$incoming"/pg_replslot/*; do
+        case $slot in *.tmp) continue ;; esac
+        [ ! -f "$slot/state" ] || [ "$(as_postgres od -An -tu4 -j80 -N4 "$slot/state")" -eq 0 ] || as_postgres mv -T "$slot" "$slot.tmp"
+    done
+    sync "$1$incoming/pg_replslot"
+    ;;
+esac
 . core/recovery/scripts/rename_data.sh
 if [ "$kept" = "$data.upgrade-linked" ] && [ -d "$kept" ]; then # it shares its files with the new version, and must never be started
     rm -f "$kept/global/pg_control"

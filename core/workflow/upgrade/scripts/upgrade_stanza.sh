@@ -1,6 +1,8 @@
 # shellcheck shell=sh
-# STANZA: upgrades the stanza in every repository, and verifies that WAL is archived.
+# STANZA PORT: upgrades the stanza in every repository, and verifies that WAL is archived.
+. core/tools/scripts/maintenance_session.sh
 . core/tools/scripts/pgbackrest.sh
+maintenance_session /var/run/postgresql "$2"
 tries=0
 until run_pgbackrest "$1" --no-online stanza-upgrade; do
     status=$? tries=$((tries + 1))

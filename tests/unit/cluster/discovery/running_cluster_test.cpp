@@ -223,8 +223,8 @@ TEST(ProjectFromMembers, ItsDatabasesAreNamedOrSaidToBeUnread)
     HostFacts member;
     takeMemberFiles(running, {}, {}, member);
     EXPECT_TRUE(running.notes.join(' ').contains("Could not read the list of databases"));
-    member.postgres.emplace().databases = {{"postgres", "postgres", {"plpgsql"}},
-                                           {"shop", "app", {"pg_trgm", "plpgsql", "vector"}}};
+    member.postgres = PostgresFacts{.databases = {{"postgres", "postgres", QStringList{"plpgsql"}},
+                                                  {"shop", "app", QStringList{"pg_trgm", "plpgsql", "vector"}}}};
     takeMemberFiles(running, {}, {}, member);
     EXPECT_EQ(running.project.postgres.databases, (std::vector<Database>{{"shop", "app", {"pg_trgm", "vector"}}}));
     EXPECT_EQ(running.project.postgres.extensions, QStringList{"vector"});

@@ -105,28 +105,25 @@ TEST(Postgres, server_and_databases)
         "\n"
         R"({"name": "app", "extensions": ["plpgsql", "postgis"]})"
         "\n"
-        R"({"name": "postgres", "extensions": ["plpgsql"]})"
-        "\ncomplete\n");
-    ASSERT_TRUE(postgres);
-    ASSERT_TRUE(*postgres);
-    EXPECT_FALSE((*postgres)->inRecovery);
-    EXPECT_EQ((*postgres)->roles, (QStringList{QStringLiteral("admin"), QStringLiteral("postgres")}));
-    EXPECT_EQ((*postgres)->archivedWal, QStringLiteral("000000010000000000000004"));
-    EXPECT_EQ((*postgres)->failedWal, QString());
-    ASSERT_EQ((*postgres)->databases.size(), 2U);
-    EXPECT_EQ((*postgres)->databases[0].owner, QStringLiteral("admin"));
-    EXPECT_EQ((*postgres)->databases[0].extensions,
-              (QStringList{QStringLiteral("plpgsql"), QStringLiteral("postgis")}));
+        "psql: error: connection failed\n");
+    const PostgresFacts *server = postgres.found();
+    ASSERT_NE(server, nullptr);
+    EXPECT_FALSE(server->inRecovery);
+    EXPECT_EQ(server->roles, (QStringList{QStringLiteral("admin"), QStringLiteral("postgres")}));
+    EXPECT_EQ(server->archivedWal, QStringLiteral("000000010000000000000004"));
+    EXPECT_EQ(server->failedWal, QString());
+    ASSERT_EQ(server->databases.size(), 2U);
+    EXPECT_EQ(server->databases[0].owner, QStringLiteral("admin"));
+    ASSERT_NE(server->databases[0].extensions.found(), nullptr);
+    EXPECT_EQ(*server->databases[0].extensions.found(), (QStringList{"plpgsql", "postgis"}));
+    EXPECT_TRUE(server->databases[1].extensions.fault());
 }
 
-TEST(Postgres, one_that_does_not_answer_wholly_is_none)
+TEST(Postgres, OnlyAServerThatIsDownIsAbsent)
 {
-    for (const QByteArray &body : {QByteArray(), QByteArray("complete\n"), QByteArray("{\"in_recovery\": true}\n")}) {
-        const auto postgres = parsePostgres(body);
-        ASSERT_TRUE(postgres);
-        EXPECT_FALSE(*postgres);
-    }
-    EXPECT_FALSE(parsePostgres("psql: warning\ncomplete\n"));
+    EXPECT_TRUE(parsePostgres({}).isAbsent());
+    for (const char *body : {"howdah-no-answer too many clients\n", "psql: warning\n", "{\"in_recovery\": tr"})
+        EXPECT_TRUE(parsePostgres(body).fault()) << body;
 }
 
 TEST(ControlData, with_and_without_the_tool)

@@ -48,8 +48,11 @@ TEST(ExtractReports, NameWhatDiffersFromTheOriginal)
     EXPECT_EQ(report.rows, 5'000'000'000);
     EXPECT_EQ(report.notes.size(), 3);
     EXPECT_THAT(report.notes.join(' ').toStdString(), testing::ContainsRegex("audited.*2.*locked.*ALTER TABLE t"));
+    ExtractReport dropped = report;
+    addDrops(dropped, {{"DROP", "2026-11-22T11:00:00.250Z", "900"}, {"TRUNCATE", "2026-11-22T10:00:00.000Z", "800"}});
+    EXPECT_EQ(toJson(ExtractOrder{.newName = "b"}, dropped).value("drop")["xid"], "900");
     expectPromised("extracted.txt",
-                   {toJson(ExtractOrder{.newName = "b"}, report), toJson(ExtractOrder{.file = "/f"}, report)});
+                   {toJson(ExtractOrder{.newName = "b"}, dropped), toJson(ExtractOrder{.file = "/f"}, report)});
     EXPECT_FALSE(parseExtractReport("howdah-extracted {\n"));
     const QByteArray missing = R"(howdah-extracted {"missing": [{"object": "view v", "statement": "CREATE VIEW v"}, )"
                                R"({"object": "policy p", "statement": ""}]})";

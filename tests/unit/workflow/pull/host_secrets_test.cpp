@@ -196,7 +196,7 @@ TEST(UnknownPassword, StaysUntilItIsRotated)
     EXPECT_THAT(howToReplace(simulation.project, owner).toStdString(),
                 HasSubstr("rotate PROJECT database-owner/app_owner"));
 
-    simulation.facts["pg1"].postgres->passwords["app_owner"] = storedPassword(text("old"), "another salt");
+    simulation.facts["pg1"].postgres.found()->passwords["app_owner"] = storedPassword(text("old"), "another salt");
     replaceSecret(secrets, owner, text("new"));
     EXPECT_FALSE(isUnknown(secrets, owner));
     EXPECT_NE(simulation.plan().find("pg1/passwords"), nullptr);
@@ -219,8 +219,8 @@ TEST(UnknownPassword, GivesTheRoleOfANewClusterNoPassword)
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("rotate PROJECT database-owner/app_owner"));
     simulation.run();
-    EXPECT_TRUE(simulation.facts["pg1"].postgres->roles.contains("app_owner"));
-    EXPECT_FALSE(simulation.facts["pg1"].postgres->passwords.contains("app_owner"));
+    EXPECT_TRUE(simulation.facts["pg1"].postgres.found()->roles.contains("app_owner"));
+    EXPECT_FALSE(simulation.facts["pg1"].postgres.found()->passwords.contains("app_owner"));
     EXPECT_TRUE(simulation.plan().isEmpty());
 }
 

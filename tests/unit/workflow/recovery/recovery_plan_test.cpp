@@ -205,6 +205,22 @@ TEST_F(RecoveryPlan, CrashRecoveryExtendsTheWaitForALeaderUpToTwoHours)
     EXPECT_THAT(late.error.hint.toStdString(), HasSubstr("exist only on pg3"));
 }
 
+TEST(RestorePlan, WithholdsDeclaredSlotsBeforeTheDataChanges)
+{
+    RestorableCluster cluster;
+    cluster.project.postgres.logicalSlots = {{"cdc", "app"}};
+    const RecoveryPicture picture = cluster.picture();
+    const auto position = [&](RecoveryAct act) { return std::ranges::find(picture.steps, act, &RecoveryStep::act); };
+    ASSERT_LT(position(RecoveryAct::WithholdSlots), position(RecoveryAct::PutDataAside));
+    const Plan plan = planRecovery(cluster.project, picture, stamp);
+    const auto step = std::ranges::find_if(plan.steps, [](const Step &one) { return one.id.contains("withhold"); });
+    ASSERT_NE(step, plan.steps.end());
+    EXPECT_THAT(step->undo.at(0).input().toStdString(), HasSubstr(R"("withheld_slots":{"cdc":null})"));
+
+    cluster.order.onlyCopy = true;
+    EXPECT_TRUE(cluster.picture().withheld.empty());
+}
+
 TEST(RestorePlan, MatchesTheGoldenPlan)
 {
     const RestorableCluster cluster;

@@ -42,7 +42,7 @@ protected:
         host.units.clear();
         host.patroni.reset();
         host.patroniCluster.reset();
-        host.postgres.reset();
+        host.postgres = {};
     }
     static Simulation deployed()
     {

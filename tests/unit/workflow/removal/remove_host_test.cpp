@@ -245,7 +245,7 @@ TEST_F(HostRemoval, the_host_rejoins_only_without_its_old_data)
     pg3.units.remove("patroni_prod.service");
     pg3.listeners.clear();
     pg3.patroni.reset();
-    pg3.postgres.reset();
+    pg3.postgres = {};
     const Plan refused = cluster_.plan();
     ASSERT_EQ(refused.blocked.size(), 1U) << textOf(refused).toStdString();
     EXPECT_THAT(refused.blocked.front().what.toStdString(), HasSubstr("pg3 was removed from cluster prod"));

@@ -163,7 +163,7 @@ TEST_F(Update, restarts_what_a_run_that_was_cut_has_marked)
 
 TEST_F(Update, updates_extensions_that_an_earlier_run_left)
 {
-    simulation_.facts["pg1"].postgres->databases.front().outdated = QStringList{"postgis"};
+    simulation_.facts["pg1"].postgres.found()->databases.front().outdated = QStringList{"postgis"};
     EXPECT_EQ(steps(), "pg1/extensions pg2/extensions pg3/extensions");
 }
 

@@ -76,7 +76,7 @@ TEST_F(UpgradeCheck, AnUnreadableResultIsABlocker)
 
 TEST_F(UpgradeCheck, EveryCodeOfTheProgramsHasAMessage)
 {
-    static const QRegularExpression call(R"re(add_finding\("([a-z-]+)")re");
+    static const QRegularExpression call(R"re(add_finding\("([a-z0-9-]+)")re");
     const QString programs =
         hostProgramArguments("upgrade.check", {}).first() + hostProgramArguments("upgrade.rehearsal", {}).first();
     QStringList codes{"library", "preloaded-library", "idle-slot", "newer-minor", "schema"}; // not named in a call

@@ -291,7 +291,7 @@ TEST_F(Upgrade, ARollbackNeedsIntactDataAndIsNotRepeated)
 
 TEST_F(Upgrade, TheCheckInstallsTheTargetVersionOfEveryExtensionInUse)
 {
-    facts["pg1"].postgres = PostgresFacts{.databases = {{"app", "app", {"plpgsql", "vector", "homemade"}}}};
+    facts["pg1"].postgres = PostgresFacts{.databases = {{"app", "app", QStringList{"plpgsql", "vector", "homemade"}}}};
     facts["pg1"].installed.insert("postgresql-17-pgvector", "0.8");
     const Plan plan = UpgradeCheckWorkflow(18).plan(snapshot());
     EXPECT_THAT(summariesOf(plan, "pg2/packages").toStdString(), HasSubstr("postgresql-18-pgvector"));

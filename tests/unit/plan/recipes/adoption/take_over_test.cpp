@@ -44,8 +44,8 @@ protected:
             host->server.standby = host->server.streams = standby;
             host->facts.control[oldData] = {
                 "7", standby ? "in archive recovery" : "in production", 17, "1", "0/1500000", {}};
-            host->facts.postgres =
-                PostgresFacts{standby, {"postgres", "shop"}, {{"shop", "shop", {"hstore", "postgis"}}}, {}, {}};
+            host->facts.postgres = PostgresFacts{
+                standby, {"postgres", "shop"}, {{"shop", "shop", QStringList{"hstore", "postgis"}}}, {}, {}};
             host->facts.listeners.push_back({"0.0.0.0", 5432, "postgres", 9, oldData});
             host->facts.installed.insert({{"postgresql-17", "17.9-1"}, {"postgresql-client-17", "17.9-1"}});
         }
@@ -68,7 +68,7 @@ protected:
         for (const QString &path : QStringList{"/etc/patroni_prod.yml", take_over::open, take_over::role})
             host.files[path].kind = FileKind::File;
         host.files[take_over::role].content = Secret(QByteArray(role));
-        host.postgres.reset();
+        host.postgres = {};
         host.listeners.clear();
     }
 
@@ -181,7 +181,7 @@ TEST_F(TakeOver, makes_no_role_on_a_server_that_did_not_tell_which_it_has)
 
 TEST_F(TakeOver, ends_neither_in_an_empty_cluster_nor_in_two_that_take_writes)
 {
-    facts["pg2"].postgres->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
+    facts["pg2"].postgres.found()->passwords["replicator"] = seenOf(Secret(QByteArray("theirs")), "replicator");
     EXPECT_THAT(first(planned().blocked), HasSubstr("role replicator, which Patroni uses"));
     facts["pg1"].control[oldData].systemIdentifier = "8";
     EXPECT_THAT(first(planned().blocked), HasSubstr("is not a replica of pg2"));

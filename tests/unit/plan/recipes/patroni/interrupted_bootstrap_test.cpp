@@ -30,7 +30,7 @@ HostFacts &withoutServer(Simulation &simulation, const char *host, const char *c
 {
     HostFacts &facts = simulation.facts[host];
     facts.patroni = QJsonObject{{"state", "starting"}, {"role", "replica"}};
-    facts.postgres.reset();
+    facts.postgres = {};
     facts.control["/data1/data_prod"].checkpointLocation = checkpoint;
     return facts;
 }
@@ -48,8 +48,8 @@ TEST(InterruptedBootstrap, a_replica_waits_for_the_stanza_of_a_leader_that_was_l
 TEST(InterruptedBootstrap, a_bootstrap_that_lost_its_power_is_finished)
 {
     Simulation simulation = converged(fullProject());
-    simulation.facts["pg1"].postgres->roles.removeAll("replicator");
-    simulation.facts["pg1"].postgres->roles.removeAll("rewinder");
+    simulation.facts["pg1"].postgres.found()->roles.removeAll("replicator");
+    simulation.facts["pg1"].postgres.found()->roles.removeAll("rewinder");
     const Plan plan = simulation.plan();
     ASSERT_NE(plan.find("pg1/roles"), nullptr) << test::textOf(plan).toStdString();
     EXPECT_EQ(plan.steps.size(), 1U) << "it needs nobody, and replicas that are being copied wait for it";
@@ -91,8 +91,8 @@ TEST(InterruptedBootstrap, a_server_that_was_cut_off_from_etcd_is_waited_for_unt
     simulation.run([](const Step &step) { return step.host == QLatin1String("pg1"); });
     HostFacts &leader = simulation.facts["pg1"];
     leader.patroni = QJsonObject{{"state", "running"}, {"role", "replica"}};
-    leader.postgres->inRecovery = true;
-    leader.postgres->roles = {"postgres"};
+    leader.postgres.found()->inRecovery = true;
+    leader.postgres.found()->roles = {"postgres"};
     EXPECT_FALSE(waitOf(simulation.plan(), "pg1/patroni").contains("this member is the leader"))
         << "etcd was not asked";
     for (HostFacts &host : simulation.facts)
@@ -140,8 +140,8 @@ TEST(InterruptedBootstrap, a_broken_copy_is_made_anew_and_a_whole_one_kept)
 TEST(InterruptedBootstrap, a_leader_in_recovery_is_given_no_roles)
 {
     Simulation simulation = converged(fullProject());
-    simulation.facts["pg1"].postgres->roles.clear();
-    simulation.facts["pg1"].postgres->inRecovery = true;
+    simulation.facts["pg1"].postgres.found()->roles.clear();
+    simulation.facts["pg1"].postgres.found()->inRecovery = true;
     EXPECT_EQ(simulation.plan().find("pg1/roles"), nullptr);
 }
 

@@ -2,6 +2,8 @@
 
 #include "tests/unit/plan/scenarios.h"
 
+#include "core/project/availability/withheld_slots.h"
+
 #include <gtest/gtest.h>
 
 namespace howdah::test::logical_slots_test {
@@ -26,6 +28,22 @@ TEST(LogicalSlots, GoAlongWhereTheProjectNamesThem)
     EXPECT_FALSE(config["postgresql"]["parameters"].toObject().contains("max_slot_wal_keep_size"));
     EXPECT_EQ(config["ignore_slots"][0]["type"], "logical");
     EXPECT_TRUE(simulation.plan().steps.empty());
+}
+
+TEST(LogicalSlots, AWithheldSlotIsNotDrift)
+{
+    Project project = fullProject();
+    project.postgres.logicalSlots = {{"cdc", "app"}};
+    Simulation simulation(project);
+    simulation.run();
+    for (HostFacts &host : simulation.facts) {
+        if (host.patroniConfig)
+            host.patroniConfig->insert(withheldSlotsKey, host.patroniConfig->take(declaredSlotsKey));
+    }
+    EXPECT_TRUE(simulation.plan().steps.empty());
+    simulation.project.postgres.logicalSlots.push_back({"audit", "app"});
+    simulation.run();
+    EXPECT_EQ(slotNames(declaredSlotsIn(configOf(simulation))), QStringList{"audit"});
 }
 
 TEST(LogicalSlots, WhatADbaHasPatroniIgnoreStays)

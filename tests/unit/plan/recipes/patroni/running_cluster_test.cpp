@@ -136,7 +136,7 @@ TEST(RunningCluster, AnEmptyMemberWaitsForThoseThatHoldTheData)
     Simulation simulation = converged(plainProject());
     for (HostFacts &host : simulation.facts) {
         host.patroni.reset();
-        host.postgres.reset();
+        host.postgres = {};
         host.units["patroni_prod.service"].active = "inactive";
     }
     HostFacts &empty = simulation.facts["pg1"];

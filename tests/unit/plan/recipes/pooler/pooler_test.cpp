@@ -213,7 +213,7 @@ TEST(Pooler, turning_it_off_is_announced_and_removes_files_and_role)
     hosts.run();
     EXPECT_TRUE(hosts.plan().isEmpty());
     EXPECT_EQ(hosts.facts["lb1"].files.keys().filter("pgbouncer"), QStringList());
-    EXPECT_THAT(hosts.facts["pg1"].postgres.value_or(PostgresFacts()).roles, Not(Contains("howdah_pooler")));
+    EXPECT_THAT(hosts.facts["pg1"].postgres.found()->roles, Not(Contains("howdah_pooler")));
 }
 
 TEST(Pooler, the_cleanup_of_a_host_removes_it)

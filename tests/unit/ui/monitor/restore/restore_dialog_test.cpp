@@ -81,6 +81,19 @@ TEST_F(RestoreDialogs, ATableNeedsANewNameButNoConfirmation)
     EXPECT_FALSE(canBegin());
 }
 
+TEST_F(RestoreDialogs, OnlyATableIsRecoveredFromBeforeItsDrop)
+{
+    auto *target = dialog_->findChild<ui::TargetField *>();
+    dialog_->choose(ui::RestoreDialog::Choice::Extract);
+    target->setKind(TargetKind::BeforeDrop);
+    dialog_->findChild<QLineEdit *>("extractDestination")->setText("orders");
+    EXPECT_FALSE(canBegin());
+    dialog_->findChild<QLineEdit *>("extractTable")->setText("orders");
+    EXPECT_TRUE(canBegin());
+    dialog_->choose(ui::RestoreDialog::Choice::Cluster);
+    EXPECT_EQ(target->kind(), TargetKind::Time);
+}
+
 TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
 {
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);

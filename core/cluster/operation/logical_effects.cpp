@@ -1,0 +1,160 @@
+#include "core/cluster/operation/logical_effects.h"
+
+#include "core/cluster/operation/operation_parts.h"
+#include "core/facts/member/member_comparison.h"
+#include "core/project/availability/withheld_slots.h"
+
+namespace howdah {
+
+namespace {
+
+/// Nothing without names.
+QStringList naming(const QStringList &names, const QString &sentence)
+{
+    return names.isEmpty() ? QStringList() : QStringList{sentence.arg(names.join(QStringLiteral(", ")))};
+}
+
+QStringList undeclaredSlots(const LogicalReplication &logical)
+{
+    QStringList names = slotNames(logical.present);
+    names.removeIf([declared = slotNames(logical.declared)](const QString &name) { return declared.contains(name); });
+    return names;
+}
+
+QStringList subscriptionNames(const LogicalReplication &logical)
+{
+    QStringList names;
+    for (const SubscriptionFact &one : logical.subscriptions)
+        names << one.database + QLatin1Char('.') + one.name;
+    return names;
+}
+
+QStringList publicationEffect(const LogicalReplication &logical)
+{
+    return naming(logical.publications, Words::tr("This affects the subscribers of these publications: %1."));
+}
+
+QStringList withholdingEffect(const LogicalReplication &logical)
+{
+    return naming(slotNames(logical.declared),
+                  Words::tr("These logical replication slots are withheld until you release them, so that their "
+                            "consumers stop instead of skipping rows: %1."));
+}
+
+QStringList unusableCopyEffects(const LogicalReplication &logical)
+{
+    QStringList effects;
+    for (const auto &[replica, names] : logical.unusableCopies.asKeyValueRange())
+        effects << Words::tr("%1 has no usable copy of these slots yet: %2. If it is promoted, their consumers must be "
+                             "resynchronized. To avoid that, let them catch up first.")
+                       .arg(replica, names.join(QStringLiteral(", ")));
+    return effects;
+}
+
+} // namespace
+
+QStringList logicalEffectsOfSwitchover(const ClusterStatus &status)
+{
+    const LogicalReplication &logical = status.logical;
+    return naming(memberOf(status, status.leader)->ownSlots,
+                  Words::tr("These logical replication slots do not move to the new leader: %1. Their consumers must "
+                            "be set up again. Only slots listed in postgres.slots are moved."))
+           + naming(slotNames(logical.declared),
+                    Words::tr("These logical replication slots move to the new leader: %1. Their consumers must "
+                              "reconnect, and may be sent recent changes again."))
+           + unusableCopyEffects(logical) + publicationEffect(logical)
+           + naming(subscriptionNames(logical),
+                    Words::tr("These subscriptions continue on the new leader: %1. Their publishers must accept "
+                              "connections from it."));
+}
+
+QStringList logicalEffectsOfFailover(const LogicalReplication &logical)
+{
+    return naming(undeclaredSlots(logical), Words::tr("These logical replication slots are lost: %1. Resynchronize "
+                                                      "their consumers."))
+           + naming(slotNames(logical.declared),
+                    Words::tr("The consumers of these logical replication slots may have received commits that are "
+                              "lost, and can then skip new rows: %1. Compare their data, or resynchronize them."))
+           + unusableCopyEffects(logical) + publicationEffect(logical)
+           + naming(subscriptionNames(logical),
+                    Words::tr("These subscriptions can lose rows, because their publishers do not send confirmed "
+                              "changes again: %1. Compare their tables with the publishers, or resynchronize them."));
+}
+
+QStringList logicalEffectsOfRestore(const LogicalReplication &logical)
+{
+    const QStringList consumers = slotNames(logical.declared) + undeclaredSlots(logical);
+    return naming(consumers, Words::tr("These logical replication slots are dropped: %1. Their consumers have changes "
+                                       "that the cluster loses, and must be resynchronized."))
+           + withholdingEffect(logical) + publicationEffect(logical)
+           + naming(
+               subscriptionNames(logical),
+               Words::tr("These subscriptions will lack rows, because their publishers do not send confirmed "
+                         "changes again: %1. Afterwards, drop each one, truncate its tables, and create it again."));
+}
+
+QStringList logicalEffectsOfUpgrade(const LogicalReplication &logical, bool keepsSlots)
+{
+    // The findings of the check name the other slots and the subscriptions.
+    return keepsSlots ? naming(slotNames(logical.declared),
+                               Words::tr("These logical replication slots keep their position: %1."))
+                      : withholdingEffect(logical) + publicationEffect(logical);
+}
+
+QStringList logicalEffectsOfRecoveryFrom(const QString &database, bool isTable, const LogicalReplication &logical)
+{
+    const auto ofDatabase = [&](QStringList names) {
+        names.removeIf([&](const QString &name) { return !name.startsWith(database + QLatin1Char('.')); });
+        return names;
+    };
+    const QStringList publications = ofDatabase(logical.publications);
+    const QStringList subscriptions = ofDatabase(subscriptionNames(logical));
+    if (!isTable)
+        return naming(publications,
+                      Words::tr("The subscribers of these publications stay with the original database: %1."))
+               + naming(subscriptions, Words::tr("These subscriptions are not recovered: %1."));
+    return naming(publications, Words::tr("The recovered table is not added to these publications: %1. If one of them "
+                                          "would include it anyway, the load is refused."))
+           + naming(subscriptions,
+                    Words::tr("These subscriptions do not write to the recovered table: %1. If one "
+                              "should, truncate the table and run ALTER SUBSCRIPTION … REFRESH PUBLICATION."));
+}
+
+QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld)
+{
+    return naming(slotNames(withheld),
+                  Words::tr("These logical replication slots are withheld: %1. Reset their consumers, and then "
+                            "release the slots with howdahctl release-slots, or from the alert in Monitor."));
+}
+
+std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status)
+{
+    std::vector<LogicalSlot> named = status.logical.withheld;
+    std::erase_if(named, [&](const LogicalSlot &slot) {
+        return !operation.names.isEmpty() && !operation.names.contains(slot.name);
+    });
+    return named;
+}
+
+OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterStatus &status)
+{
+    const QStringList names = slotNames(slotsToRelease(operation, status));
+    OperationForecast f{
+        Words::tr("Release the replication slots %1").arg(shortList(names)),
+        {Words::tr("Patroni creates each slot at the current WAL position, unless it exists."),
+         Words::tr("A consumer that resumes from its old position skips rows without an error. Reset "
+                   "each consumer first: for a subscriber, drop the subscription and truncate its tables.")},
+        2};
+    QStringList others = operation.names;
+    others.removeIf([&](const QString &name) { return names.contains(name); });
+    if (status.leader.isEmpty())
+        f.refused = refusal("no-leader", Words::tr("the cluster has no leader"), Words::tr("run howdahctl recover"));
+    else if (!others.isEmpty())
+        f.refused = refusal("nothing-to-do", Words::tr("replication slot %1 is not withheld").arg(others.first()),
+                            Words::tr("howdahctl status lists the withheld slots"));
+    else if (names.isEmpty())
+        f.refused = refusal("nothing-to-do", Words::tr("no replication slot is withheld"), {});
+    return f;
+}
+
+} // namespace howdah

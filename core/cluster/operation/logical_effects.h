@@ -1,0 +1,24 @@
+#pragma once
+
+#include "core/cluster/operation/operation.h"
+
+namespace howdah {
+
+// For previews: what an operation does to slots, publications and subscriptions, with the remedy. A sentence or two each. Pure.
+
+[[nodiscard]] QStringList logicalEffectsOfSwitchover(const ClusterStatus &status);
+[[nodiscard]] QStringList logicalEffectsOfFailover(const LogicalReplication &logical);
+/// Of a restore or a rollback.
+[[nodiscard]] QStringList logicalEffectsOfRestore(const LogicalReplication &logical);
+[[nodiscard]] QStringList logicalEffectsOfUpgrade(const LogicalReplication &logical, bool keepsSlots);
+[[nodiscard]] QStringList logicalEffectsOfRecoveryFrom(const QString &database, bool isTable,
+                                                       const LogicalReplication &logical);
+
+/// For a result; empty if there are none.
+[[nodiscard]] QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld);
+
+/// The withheld slots that the operation names.
+[[nodiscard]] std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status);
+[[nodiscard]] OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterStatus &status);
+
+} // namespace howdah

@@ -1,0 +1,86 @@
+"""Replays WAL in steps on a standby, whose catalogs can be read between them.
+
+A recovery target can be changed only by a restart, which replays everything since the last restartpoint again. So the server gets no WAL
+beyond the step instead: restore_command refuses later segments, and pg_wal has the start of the next one.
+"""
+
+import collections
+import os
+import re
+import shlex
+import sys
+import time
+from typing import Optional
+
+from howdah.process import Stop, output_of, parse_lsn, run, values_of, write_synced
+from howdah.restore.archive import Archive, Backup, fetch_command
+from howdah.server.member import MEMBER, program, psql
+from howdah.server.private import Server
+
+MOST_REQUESTS = 100  # for one segment within a step; the server asks again and again at a record that it cannot read
+LIMITS = {"max_connections": "max_connections", "max_wal_senders": "max_wal_senders", "max_worker_processes": "max_worker_processes",
+          "max_prepared_transactions": "max_prepared_xacts", "max_locks_per_transaction": "max_locks_per_xact"}  # and their names in pg_control
+
+
+class SteppedReplay:
+    def __init__(self, archive: Archive, timeline: int, backup: Backup) -> None:
+        """The copy has the files of the backup."""
+        self.archive, self.timeline = archive, timeline
+        self.is_own = int(backup["archive"]["start"][:8], 16) == timeline  # its history file may predate the archive
+        self.socket = archive.scratch
+        self.server: Optional[Server] = None
+        self.segment, self.content = "", b""
+        write_synced(MEMBER.copy + "/standby.signal", b"")
+
+    def start(self) -> Server:
+        """A standby needs the limits that the primary had."""
+        control = output_of(run([program("pg_controldata"), MEMBER.copy]))
+        settings = {name: re.findall(label + r" setting: +(\d+)", control)[0] for name, label in LIMITS.items()}
+        settings["timescaledb.disable_load"] = "on"  # an update may have removed the library
+        gate = 'case %f in *.history) ;; *) echo %f >>{0}/requests; [ "$(echo %f | cut -c 9-)" \\< "$(cat {0}/gate)" ] || exit 1 ;; esac; '
+        return Server(self.socket, hot_standby="on", archive_command="", restore_command=gate.format(shlex.quote(self.socket)) + fetch_command(),
+                      recovery_target_timeline="current" if self.is_own else str(self.timeline), recovery_min_apply_delay="0", primary_conninfo="",
+                      primary_slot_name="", wal_retrieve_retry_interval="50ms", wal_keep_size="0", **settings)
+
+    def supply(self, end: int) -> None:
+        segment = self.archive.segment(self.timeline, (end - 1) // self.archive.size)
+        if segment != self.segment:
+            self.archive.fetch(segment, self.socket + "/segment")
+            with open(self.socket + "/segment", "rb") as source:
+                self.segment, self.content = segment, source.read()
+        with open(MEMBER.copy + "/pg_wal/howdah.partial", "wb") as file:
+            file.write(self.content[:(end - 1) % self.archive.size + 1])
+            file.truncate(self.archive.size)
+        os.rename(file.name, MEMBER.copy + "/pg_wal/" + segment)
+        for name, text in (("gate", segment[8:]), ("requests", "")):
+            with open(self.socket + "/new", "w") as note:
+                note.write(text)
+            os.rename(note.name, self.socket + "/" + name)
+
+    def has_replayed(self, record: int) -> bool:
+        if not self.server or self.server.logged("insufficient parameter settings"):  # pg_control has the new ones by then
+            self.stop()
+            self.server = self.start()
+        if self.server.process.poll() is not None and not self.server.restarts():
+            self.server.watch.end()
+            if not self.server.logged("insufficient parameter settings"):
+                sys.exit(1)
+        if self.server.redirects:
+            self.server.redirects.correct_links()
+        replayed = values_of(psql(self.socket, "SELECT pg_last_wal_replay_lsn()").stdout)
+        return bool(replayed and replayed[0]) and parse_lsn(replayed[0]) > record
+
+    def advance(self, record: int, end: int) -> None:
+        """Replays through the record that starts at this LSN. No byte from `end` on is supplied."""
+        self.supply(end)
+        while not self.has_replayed(record):
+            with open(self.socket + "/requests") as file:
+                for segment, requests in collections.Counter(file.read().split()).most_common(1):
+                    if requests > MOST_REQUESTS and not self.has_replayed(record):
+                        raise Stop("extract-drop-unreadable", segment)
+            time.sleep(0.03)
+
+    def stop(self) -> None:
+        server, self.server = self.server, None
+        if server:
+            server.stop()

@@ -1,0 +1,82 @@
+#include "core/cluster/operation/logical_effects.h"
+#include "core/project/availability/withheld_slots.h"
+#include "tests/unit/cluster/live_cluster.h"
+
+#include <gtest/gtest.h>
+
+namespace howdah::test::logical_alerts_test {
+namespace {
+
+void configure(LiveCluster &cluster, const QJsonObject &config)
+{
+    for (HostFacts &facts : cluster.facts) {
+        if (facts.patroni)
+            facts.patroniConfig = config;
+    }
+}
+
+std::optional<AlertLevel> levelOf(const LiveCluster &cluster, AlertKind kind)
+{
+    const std::optional<Alert> alert = cluster.alert(kind);
+    return alert ? std::optional(alert->level) : std::nullopt;
+}
+
+QString refusalOf(const LiveCluster &cluster, const ReleaseSlots &operation)
+{
+    return forecast(operation, cluster.project, cluster.status()).refused.value_or(Error()).code;
+}
+
+TEST(LogicalAlerts, AWithheldSlotIsAProblemUntilItIsReleased)
+{
+    LiveCluster cluster;
+    const std::vector<LogicalSlot> cdc{{"cdc", "app"}};
+    configure(cluster, {{withheldSlotsKey, releasingPatch(cdc).value(declaredSlotsKey)}});
+    EXPECT_EQ(levelOf(cluster, AlertKind::SlotWithheld), AlertLevel::Problem);
+    EXPECT_EQ(refusalOf(cluster, {}), "");
+    EXPECT_EQ(refusalOf(cluster, {QStringList{"cdc", "other"}}), "nothing-to-do");
+    configure(cluster, releasingPatch(cdc));
+    EXPECT_FALSE(cluster.alert(AlertKind::SlotWithheld));
+    EXPECT_EQ(refusalOf(cluster, {}), "nothing-to-do");
+}
+
+TEST(LogicalAlerts, ASubscriptionIsSafeOnlyIfItAndTheClusterAreSynchronous)
+{
+    LiveCluster cluster;
+    SubscriptionFact &feed = cluster.facts["pg1"].live->risks.subscriptions.emplace_back();
+    feed = {.name = "feed", .database = "app", .enabled = true};
+    EXPECT_EQ(levelOf(cluster, AlertKind::SubscriptionUnsafe), AlertLevel::Notice);
+    configure(cluster, {{"synchronous_mode", true}});
+    EXPECT_FALSE(cluster.alert(AlertKind::SubscriptionUnsafe));
+    feed.asynchronous = true;
+    EXPECT_EQ(levelOf(cluster, AlertKind::SubscriptionUnsafe), AlertLevel::Warning);
+    EXPECT_FALSE(cluster.alert(AlertKind::SubscriptionFailing));
+    feed.failing = true;
+    EXPECT_EQ(levelOf(cluster, AlertKind::SubscriptionFailing), AlertLevel::Warning);
+}
+
+TEST(LogicalAlerts, AReplicaNeedsAUsableCopyOfEachDeclaredSlot)
+{
+    LiveCluster cluster;
+    configure(cluster, releasingPatch({{"cdc", "app"}}));
+    cluster.facts["pg2"].live->risks.replicationSlots = {{.name = "cdc", .lost = true}};
+    cluster.facts["pg3"].live->risks.replicationSlots = {{.name = "cdc"}};
+    EXPECT_EQ(cluster.status().logical.unusableCopies.keys(), QStringList{"pg2"});
+    EXPECT_EQ(cluster.alert(AlertKind::SlotLost).value_or(Alert()).host, "pg2");
+}
+
+TEST(LogicalEffects, AFailoverAndARestoreNameEveryObject)
+{
+    const LogicalReplication logical{.present = {{"adhoc", "app"}, {"cdc", "app"}},
+                                     .declared = {{"cdc", "app"}},
+                                     .publications = {"app.sales"},
+                                     .subscriptions = {{.name = "feed", .database = "shop"}}};
+    for (const QStringList &effects : {logicalEffectsOfFailover(logical), logicalEffectsOfRestore(logical)}) {
+        for (const char *name : {"adhoc", "cdc", "app.sales", "shop.feed"})
+            EXPECT_TRUE(effects.join(' ').contains(name)) << name;
+    }
+    EXPECT_FALSE(logicalEffectsOfRecoveryFrom("app", true, logical).join(' ').contains("shop.feed"));
+    EXPECT_TRUE(logicalEffectsOfRestore({}).isEmpty());
+}
+
+} // namespace
+} // namespace howdah::test::logical_alerts_test
