@@ -40,6 +40,26 @@ TEST(HostScript, every_shell_script_is_complete_and_parses)
     }
 }
 
+// A function of a script would replace that of a library which it sources.
+TEST(HostScript, no_function_is_defined_twice)
+{
+    static const QRegularExpression sourceOrDefinition(R"((?m)^(?:\. core/\S+/(\S+)|(\w+)\(\)))");
+    ASSERT_FALSE(hostScript("facts.sh").isEmpty());
+    for (const QString &name : QDir(":/scripts").entryList({"*.sh"})) {
+        QStringList files{name};
+        QStringList functions;
+        for (qsizetype i = 0; i < files.size(); ++i) {
+            QFile file(":/scripts/" + files[i]);
+            ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+            for (const QRegularExpressionMatch &match :
+                 sourceOrDefinition.globalMatch(QString::fromUtf8(file.readAll())))
+                (match.hasCaptured(1) ? files : functions) << match.captured(match.lastCapturedIndex());
+            files.removeDuplicates();
+        }
+        EXPECT_EQ(functions.removeDuplicates(), 0) << name.toStdString();
+    }
+}
+
 /// Each tool prints its name and arguments, and the variable that SHOWN names.
 class Tools : public testing::Test {
 protected:

@@ -167,6 +167,15 @@ std::vector<Scene> monitorDialogScenes()
                    made->findChild<QLineEdit *>("extractDestination")->setText("orders_old");
                    return made;
                }),
+        dialog("restore-before-drop", withSpace,
+               [](ui::Workspace &workspace) {
+                   auto *made = new ui::RestoreDialog(workspace, false);
+                   made->choose(ui::RestoreDialog::Choice::Extract);
+                   made->findChild<ui::TargetField *>()->setKind(TargetKind::BeforeDrop);
+                   made->findChild<QLineEdit *>("extractTable")->setText("orders");
+                   made->findChild<QLineEdit *>("extractDestination")->setText("orders");
+                   return made;
+               }),
         dialog("restore-commands", withSpace,
                [](ui::Workspace &workspace) {
                    const RecoveryWorkflow restore(
