@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# STANZA: creates the stanza in the repository that stdin describes, or verifies that its stanza belongs to this cluster.
+# PORT STANZA: creates the stanza in the repository that stdin describes, or verifies that its stanza belongs to this cluster.
 . core/plan/recipes/pgbackrest/trial_repository.sh
 # In a subshell, because it sets its own EXIT trap. An include must not be indented.
 (

@@ -42,7 +42,8 @@ Command createTrialStanza(const PlanContext &context, const Host &host, const Re
                                         "pg1-user=postgres\n")
                              .arg(QStringLiteral("/TRIAL/locks"), project.cluster, context.dataDirectory(host),
                                   QString::number(project.postgres.port));
-    return Command::script(hostScript("create_trial_stanza.sh"), {project.cluster})
+    return Command::script(hostScript("create_trial_stanza.sh"),
+                           {QString::number(project.postgres.port), project.cluster})
         .as(QStringLiteral("postgres"))
         .withSecretInput(
             trialInput(repository, context.inputs.secrets, caOf(repository, context.inputs), more.toUtf8()))
