@@ -237,8 +237,8 @@ def service_cases() -> List[Case]:
         fault("timeline", {patroni(h, "postgres_timeline"): 2 for h in ("pg1", "pg3")}, 5 * MINUTE, "timeline warning host=pg2"),
         fault("lost slot", {sql("pg1", "slot_lost", slot="cdc"): 1}, MINUTE, "slot-lost warning host=pg1 slot=cdc"),
         fault("withheld slot", {sql("pg1", "slot_withheld", slot="cdc"): 1}, MINUTE, "slot-withheld problem slot=cdc"),
-        fault("failing subscription", {sql("pg1", "subscription_failing", subscription="app.feed"): 1}, 2 * MINUTE,
-              "subscription-failing warning subscription=app.feed"),
+        Case("failing subscription", during(FAULT, FAULT + 130, {sql("pg1", "subscription_failing", subscription="app.feed"): 1}),
+             {FAULT + 110: [], FAULT + 120: ["subscription-failing warning subscription=app.feed"], FAULT + 440: []}),
         fault("asynchronous subscription", {sql("pg1", "subscription_asynchronous", subscription="app.feed"): 1}, 5 * MINUTE,
               "subscription-unsafe warning subscription=app.feed"),
         fault("inactive slots", {sql("pg1", metric, slot=slot): value for slot in ("cdc", "pg2") for metric, value in
