@@ -1,6 +1,7 @@
 #include "core/plan/recipes/patroni/slot_commands.h"
 
 #include "core/plan/context.h"
+#include "core/plan/plan_text.h"
 #include "core/project/availability/withheld_slots.h"
 #include "core/tools/host_script.h"
 #include "core/tools/tool_calls.h"
