@@ -21,7 +21,7 @@ QStringList manualPages()
         QStringLiteral(
             "index requirements install quickstart concepts "
             "hosts disks packages postgresql network deploy connecting pooler virtual-ip import take-over "
-            "monitor alerting high-availability member-check failure-modes drill maintenance "
+            "monitor alerting high-availability member-check failure-modes drill logical-replication maintenance "
             "scaling updates upgrade team decommission "
             "backups repositories restore-tests restore recover-table kept-copies clone recovery "
             "recovery-kit tls secrets aws "
