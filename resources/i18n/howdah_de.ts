@@ -342,13 +342,6 @@
     </message>
 </context>
 <context>
-    <name>PlanText</name>
-    <message>
-        <source>patronictl edit-config (moves the logical slots from slots to withheld_slots)</source>
-        <translation>patronictl edit-config (verschiebt die logischen Slots von slots nach withheld_slots)</translation>
-    </message>
-</context>
-<context>
     <name>QObject</name>
     <message>
         <source>About Howdah</source>
@@ -10987,6 +10980,10 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>run howdahctl status first</source>
         <translation>führen Sie zuerst howdahctl status aus</translation>
+    </message>
+    <message>
+        <source>patronictl edit-config (moves the logical slots from slots to withheld_slots)</source>
+        <translation>patronictl edit-config (verschiebt die logischen Slots von slots nach withheld_slots)</translation>
     </message>
 </context>
 <context>
