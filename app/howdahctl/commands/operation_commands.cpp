@@ -106,6 +106,8 @@ void OperationCommands::addLeadership()
     arguments_.text(switchover, "--at", given_.at, "Schedule the operation for this time (ISO 8601 with time zone)",
                     timeKind);
     switchover->add_flag("--cancel", given_.cancel, "Cancel the scheduled operation");
+    arguments_.text(switchover, "--confirm", common_.confirm,
+                    "Cluster name, to confirm the loss of a logical replication slot", clusterKind);
     agreeing(switchover);
     switchover->callback([this] {
         if (given_.cancel)

@@ -45,8 +45,9 @@ QStringList unusableCopyEffects(const LogicalReplication &logical)
 {
     QStringList effects;
     for (const auto &[replica, names] : logical.unusableCopies.asKeyValueRange())
-        effects << Words::tr("%1 has no usable copy of these slots yet: %2. If it is promoted, their consumers must be "
-                             "resynchronized. To avoid that, let them catch up first.")
+        effects << Words::tr(
+                       "%1 is not known to have a usable copy of these slots: %2. If it is promoted, their consumers "
+                       "must be resynchronized. To avoid that, let them catch up first.")
                        .arg(replica, names.join(QStringLiteral(", ")));
     return effects;
 }
@@ -66,6 +67,28 @@ QStringList logicalEffectsOfSwitchover(const ClusterStatus &status)
            + naming(subscriptionNames(logical),
                     Words::tr("These subscriptions continue on the new leader: %1. Their publishers must accept "
                               "connections from it."));
+}
+
+std::vector<Loss> slotsLostByPromotion(const QString &candidate, const ClusterStatus &status)
+{
+    std::vector<Loss> losses;
+    for (const auto &[replica, names] : status.logical.unusableCopies.asKeyValueRange()) {
+        const MemberStatus *member = memberOf(status, replica);
+        if (candidate.isEmpty() ? member != nullptr && !member->noFailover : replica == candidate)
+            losses.push_back({Words::tr("the position of replication slot %1, if %2 is promoted")
+                                  .arg(names.join(QStringLiteral(", ")), replica),
+                              {Words::tr("its consumer must then be resynchronized")}});
+    }
+    return losses;
+}
+
+std::optional<Error> refusalOfAnyPromotion(const ClusterStatus &status)
+{
+    const std::vector<Loss> losses = slotsLostByPromotion({}, status);
+    if (losses.empty())
+        return std::nullopt;
+    return refusal("slot-not-ready", Words::tr("a change of leader would lose %1").arg(losses.front().what),
+                   Words::tr("Let the slot’s consumer catch up. Patroni then copies the slot to the replica again."));
 }
 
 QStringList logicalEffectsOfFailover(const LogicalReplication &logical)
@@ -118,6 +141,17 @@ QStringList logicalEffectsOfRecoveryFrom(const QString &database, bool isTable, 
            + naming(subscriptions,
                     Words::tr("These subscriptions do not write to the recovered table: %1. If one "
                               "should, truncate the table and run ALTER SUBSCRIPTION … REFRESH PUBLICATION."));
+}
+
+QStringList logicalEffectsOfClone(const LogicalReplication &source)
+{
+    return naming(slotNames(source.declared) + undeclaredSlots(source),
+                  Words::tr(
+                      "These logical replication slots are not copied, so their consumers stay with the source: %1."))
+           + naming(source.publications, Words::tr("These publications are copied without their subscribers: %1."))
+           + naming(subscriptionNames(source),
+                    Words::tr("These subscriptions are disabled in the clone: %1. To use one there, drop it, truncate "
+                              "its tables, and create it with another slot name."));
 }
 
 QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld)

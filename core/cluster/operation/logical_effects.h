@@ -13,6 +13,12 @@ namespace howdah {
 [[nodiscard]] QStringList logicalEffectsOfUpgrade(const LogicalReplication &logical, bool keepsSlots);
 [[nodiscard]] QStringList logicalEffectsOfRecoveryFrom(const QString &database, bool isTable,
                                                        const LogicalReplication &logical);
+[[nodiscard]] QStringList logicalEffectsOfClone(const LogicalReplication &source);
+
+/// The declared slots that the candidate could not serve as the leader. "" = any replica that Patroni may choose.
+[[nodiscard]] std::vector<Loss> slotsLostByPromotion(const QString &candidate, const ClusterStatus &status);
+/// For a workflow that changes the leader only as a means.
+[[nodiscard]] std::optional<Error> refusalOfAnyPromotion(const ClusterStatus &status);
 
 /// For a result; empty if there are none.
 [[nodiscard]] QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld);

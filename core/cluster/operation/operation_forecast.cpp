@@ -50,7 +50,8 @@ std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
     std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
     std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
     std::stable_partition(verdicts.begin(), verdicts.end(), [&](const CandidateVerdict &one) {
-        return one.can && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
+        return one.can && !status.logical.unusableCopies.contains(one.member)
+               && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
     });
     return verdicts;
 }
@@ -141,6 +142,10 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
     addPromotionEffects(f, isOpen ? QString() : to, status);
+    if (std::vector<Loss> losses = slotsLostByPromotion(isOpen ? QString() : to, status); !losses.empty()) {
+        f.peril = {project.cluster, std::move(losses)};
+        f.danger = 3;
+    }
     if (operation.at.isValid())
         f.effects
             << Words::tr("The switchover runs at %1 if the cluster is healthy at that time.").arg(iso(operation.at));

@@ -29,13 +29,16 @@ LogicalReplication logicalReplication(const Project &project, const QString &lea
         take(host);
     if (const auto own = facts.constFind(leader); own != facts.constEnd())
         take(*own);
-    for (const HostFacts &host : facts) {
-        if (!host.live || host.host == leader)
-            continue;
-        for (const QString &name : slotNames(found.declared)) {
+    const bool isLeaderRead = facts.value(leader).live.has_value();
+    QStringList used = slotNames(found.declared);
+    used.removeIf([&](const QString &name) { return isLeaderRead && !slotNames(found.present).contains(name); });
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        const auto host = facts.constFind(member->name);
+        for (const QString &name : member->name == leader ? QStringList() : used) {
             const auto isUsable = [&](const SlotFact &slot) { return slot.name == name && !slot.lost; };
-            if (std::ranges::none_of(host.live->risks.replicationSlots, isUsable))
-                found.unusableCopies[host.host] << name;
+            if (host == facts.constEnd() || !host->live
+                || std::ranges::none_of(host->live->risks.replicationSlots, isUsable))
+                found.unusableCopies[member->name] << name;
         }
     }
     return found;

@@ -12,8 +12,8 @@ struct LogicalReplication {
     std::vector<LogicalSlot> withheld{}; ///< see withheld_slots.h
     QStringList publications{};          ///< as in MemberFacts
     std::vector<SubscriptionFact> subscriptions{};
-    QMap<QString, QStringList>
-        unusableCopies{}; ///< by replica: the declared slots that it lacks, or whose WAL it lacks
+    /// By replica: the leader's declared slots that it lacks, or whose WAL it lacks. All of them if it was not read.
+    QMap<QString, QStringList> unusableCopies{};
 };
 
 /// Pure. If no member reports Patroni's configuration, the slots of the project count as declared.

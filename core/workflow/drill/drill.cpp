@@ -103,6 +103,8 @@ std::optional<Error> drillRefusal(const Drill &drill, const Snapshot &snapshot, 
         return refused;
     if (std::optional<Error> refused = drillScheduleRefusal(status))
         return refused;
+    if (std::optional<Error> refused = refusalOfAnyPromotion(status))
+        return refused;
     return drillRoleRefusal(drill, snapshot.project, status);
 }
 

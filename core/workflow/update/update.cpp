@@ -96,7 +96,7 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     const std::optional<PlanContext> context = learnContext(project, facts, inputs, builder);
     if (!context)
         return builder.finish(redactor);
-    refuseUnsafeUpdate(*context, builder);
+    refuseUnsafeUpdate(*context, system, builder);
     if (context->leader == nullptr)
         return builder.finish(redactor);
 

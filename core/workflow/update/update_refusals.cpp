@@ -1,5 +1,6 @@
 #include "core/workflow/update/update_refusals.h"
 
+#include "core/cluster/operation/logical_effects.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
 #include "core/workflow/update/host_update.h"
@@ -121,14 +122,23 @@ void refuseUnequalMembers(const PlanContext &context, PlanBuilder &plan)
     }
 }
 
+void refuseLostSlots(const PlanContext &context, bool system, PlanBuilder &plan)
+{
+    if (context.leader == nullptr || !HostUpdate(context, *context.leader, system).leavesService())
+        return;
+    if (const std::optional<Error> refused = refusalOfAnyPromotion(clusterStatus(context.project, context.facts)))
+        plan.refuse(*refused);
+}
+
 } // namespace
 
-void refuseUnsafeUpdate(const PlanContext &context, PlanBuilder &plan)
+void refuseUnsafeUpdate(const PlanContext &context, bool system, PlanBuilder &plan)
 {
     refuseUnreadyCluster(context, plan);
     refuseUnequalMembers(context, plan);
     refuseEtcdsLeap(context, plan);
     refusePatronisLeap(context, plan);
+    refuseLostSlots(context, system, plan);
 }
 
 } // namespace howdah

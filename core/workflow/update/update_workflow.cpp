@@ -83,7 +83,7 @@ Result<Survey> UpdateWorkflow::survey(ClusterSession &session, const std::stop_t
             return found;
         const QString busy = stillRunning(found->facts, std::chrono::steady_clock::now() - began);
         if (busy.isEmpty()) {
-            // For the logical replication slots that the switchover would leave behind.
+            // For the logical replication slots that the switchover would leave behind or lose.
             for (const HostFacts &polled : session.poll(stop))
                 found->facts[polled.host].live = polled.live;
             return found;

@@ -58,19 +58,32 @@ TEST(LogicalAlerts, AReplicaNeedsAUsableCopyOfEachDeclaredSlot)
 {
     LiveCluster cluster;
     configure(cluster, releasingPatch({{"cdc", "app"}}));
+    EXPECT_TRUE(cluster.status().logical.unusableCopies.isEmpty()); // the leader lacks it too
+    cluster.facts["pg1"].live->risks.replicationSlots = {{.name = "cdc", .active = true}};
     cluster.facts["pg2"].live->risks.replicationSlots = {{.name = "cdc", .lost = true}};
     cluster.facts["pg3"].live->risks.replicationSlots = {{.name = "cdc"}};
     EXPECT_EQ(cluster.status().logical.unusableCopies.keys(), QStringList{"pg2"});
     EXPECT_EQ(cluster.alert(AlertKind::SlotLost).value_or(Alert()).host, "pg2");
+
+    const auto losses = [&](const Switchover &switchover) {
+        return forecast(switchover, cluster.project, cluster.status()).peril.losses.size();
+    };
+    EXPECT_EQ(std::get<Switchover>(decided(Switchover{}, cluster.status())).candidate, "pg3");
+    EXPECT_EQ(losses({"pg3"}), 0U);
+    EXPECT_EQ(losses({"pg2"}), 1U);
+    EXPECT_EQ(losses({{}, QDateTime::currentDateTimeUtc().addDays(1)}), 1U);
+    cluster.facts["pg3"].live.reset();
+    EXPECT_EQ(losses({"pg3"}), 1U);
 }
 
-TEST(LogicalEffects, AFailoverAndARestoreNameEveryObject)
+TEST(LogicalEffects, AFailoverARestoreAndACloneNameEveryObject)
 {
     const LogicalReplication logical{.present = {{"adhoc", "app"}, {"cdc", "app"}},
                                      .declared = {{"cdc", "app"}},
                                      .publications = {"app.sales"},
                                      .subscriptions = {{.name = "feed", .database = "shop"}}};
-    for (const QStringList &effects : {logicalEffectsOfFailover(logical), logicalEffectsOfRestore(logical)}) {
+    for (const QStringList &effects :
+         {logicalEffectsOfFailover(logical), logicalEffectsOfRestore(logical), logicalEffectsOfClone(logical)}) {
         for (const char *name : {"adhoc", "cdc", "app.sales", "shop.feed"})
             EXPECT_TRUE(effects.join(' ').contains(name)) << name;
     }

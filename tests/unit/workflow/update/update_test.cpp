@@ -1,4 +1,5 @@
 #include "core/plan/plan_builder.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/workflow/update/update.h"
 #include "core/workflow/update/update_commands.h"
 #include "core/workflow/workflow.h"
@@ -281,6 +282,20 @@ TEST_F(Update, names_the_logical_slots_that_its_switchover_leaves_behind)
     EXPECT_EQ(notes({"follows"}), QStringList());
     EXPECT_EQ(notes({"follows", "debezium"}),
               QStringList{"leaves these logical replication slots behind on pg1: debezium"});
+}
+
+TEST_F(Update, refuses_a_switchover_that_can_lose_a_declared_slot)
+{
+    offers("postgresql-17", "17.10-1");
+    for (const char *member : {"pg1", "pg2", "pg3"}) {
+        HostFacts &facts = simulation_.facts[member];
+        facts.patroniConfig = releasingPatch({{"cdc", "app"}});
+        facts.live.emplace().risks.replicationSlots = {{.name = "cdc"}};
+    }
+    EXPECT_EQ(refusal(), "");
+    simulation_.facts["pg3"].live->risks.replicationSlots.front().lost = true;
+    ASSERT_FALSE(plan().blocked.empty());
+    EXPECT_EQ(plan().blocked.front().code, "slot-not-ready");
 }
 
 TEST_F(Update, switches_over_with_the_rest_password_that_the_member_has)
