@@ -10,6 +10,18 @@
 
 namespace howdah {
 
+namespace {
+
+bool hasUnreadDatabases(const PlanContext &context)
+{
+    if (context.leader == nullptr)
+        return false;
+    const std::optional<MemberFacts> &member = context.factsOf(*context.leader).member;
+    return member && !member->complete && !member->skipped;
+}
+
+} // namespace
+
 std::vector<Requirement> requirementsOn(const PlanContext &context, const Host &host)
 {
     if (context.leader == nullptr || context.leader == &host || !context.factsOf(*context.leader).member)
@@ -31,6 +43,13 @@ void planRequirements(const PlanContext &context, PlanBuilder &plan)
         const HostFacts &facts = context.factsOf(*host);
         if (facts.control.contains(context.dataDirectory(*host)))
             continue;
+        if (hasUnreadDatabases(context) && host != context.leader)
+            plan.refuse(
+                refusal("host-unreadable",
+                        PlanText::tr("cannot check that %1 can run the databases of %2: not all of them could be read")
+                            .arg(host->name, context.leader->name),
+                        PlanText::tr("Check that postgres can connect to every database on %1, and try again.")
+                            .arg(context.leader->name)));
         const std::vector<Requirement> requirements = requirementsOn(context, *host);
         if (requirements.empty())
             continue;

@@ -34,6 +34,10 @@ TEST(Requirements, AreVerifiedOnANewMemberBeforePatroniStarts)
     EXPECT_TRUE(waitsFor(plan, "pg4/patroni", "pg4/requirements"));
     EXPECT_EQ(step->changes.front().commands.front().input().split('\n').mid(1),
               (QByteArrayList{"check\tlibrary\t$libdir/timescaledb-2.19.2\t\tdatabase app", ""}));
+
+    cluster.facts["pg1"].member->complete = false;
+    ASSERT_FALSE(cluster.plan().blocked.empty());
+    EXPECT_EQ(cluster.plan().blocked.front().code, "host-unreadable");
 }
 
 TEST(Requirements, TheScriptNamesWhatIsMissing)
