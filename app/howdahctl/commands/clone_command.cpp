@@ -10,6 +10,7 @@
 #include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
 #include "core/project/target/recovery_target.h"
+#include "core/workflow/clone/clone_effects.h"
 
 #include <QFile>
 #include <QFileInfo>
@@ -149,9 +150,12 @@ Result<> CloneCommand::run() const
     done = done ? keepComments(common_.projectFile, session->project()) : done;
     done = done ? addSecrets(*session, *secrets) : done;
     done = done ? saveProject(*clone, common_.projectFile) : done;
-    if (done)
-        printClone(common_, *clone, repository_);
-    return done;
+    if (!done)
+        return done;
+    for (const QString &effect : cloneEffects(*source, session->connect(), common_.knownHostsFile, session->stop()))
+        tell(effect);
+    printClone(common_, *clone, repository_);
+    return {};
 }
 
 } // namespace howdah::ctl

@@ -21,6 +21,7 @@ protected:
     {
         source_.cluster = "origin";
         source_.backup.type = RepositoryType::Posix;
+        source_.postgres.logicalSlots = {{"debezium", "app"}};
         ASSERT_TRUE(saveProject(source_, folder_.filePath("origin.howdah")));
         page_.show();
         ui::Fold *fold = foldTitled(page_, "Start with the data of another cluster");
@@ -68,6 +69,11 @@ TEST_F(CloneDialog, AsksForThePassphraseThenSetsTheSourceAndCopiesItsSecrets)
 
     button("Remove the source")->click();
     EXPECT_TRUE(chosen() == CloneSource());
+}
+
+TEST_F(CloneDialog, NamesTheDeclaredSlotsOfASourceThatDoesNotAnswer)
+{
+    EXPECT_TRUE(waitUntil([&] { return dialog_->findChild<QLabel *>("effects")->text().contains("debezium"); }));
 }
 
 TEST_F(CloneDialog, ShowsARefusalAndChangesNothing)

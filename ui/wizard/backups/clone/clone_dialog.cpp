@@ -6,6 +6,7 @@
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/keychain_secret_store.h"
+#include "core/workflow/clone/clone_effects.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/forms/file_field.h"
 #include "ui/widgets/text.h"
@@ -47,6 +48,7 @@ CloneDialog::CloneDialog(Workspace &workspace, QWidget *parent)
       value_(new QLineEdit),
       secrets_(new FileField(tr("Secrets of the source cluster"), tr("All files (*)"))),
       passphrase_(new QLineEdit),
+      effects_(textLabel()),
       error_(textLabel())
 {
     setProperty("helpTopic", QStringLiteral("clone.md"));
@@ -77,6 +79,7 @@ CloneDialog::CloneDialog(Workspace &workspace, QWidget *parent)
     addRow(tr("Secrets &file"), secrets_, secrets_->edit(), "secrets");
     addRow(tr("&Passphrase"), passphrase_, passphrase_, "passphrase");
     form_->setRowVisible(passphrase_, false);
+    effects_->setObjectName(QStringLiteral("effects"));
     error_->setObjectName(QStringLiteral("error"));
     error_->hide();
 
@@ -88,6 +91,7 @@ CloneDialog::CloneDialog(Workspace &workspace, QWidget *parent)
     layout->addWidget(textLabel(tr("The first deployment restores the backups of the source cluster, and only reads "
                                    "them. The source's locale, extensions and databases are added to this project.")));
     layout->addLayout(form_);
+    layout->addWidget(effects_);
     layout->addWidget(error_);
     layout->addWidget(buttons);
 
@@ -136,6 +140,29 @@ void CloneDialog::followSource()
     for (const Repository &repository : repositoriesOf(readSource().value_or(Project())))
         repository_->addItem(QStringLiteral("%1: %2").arg(repository.number).arg(locationText(repository)));
     form_->setRowVisible(repository_, repository_->count() > 1);
+    showEffects();
+}
+
+void CloneDialog::showEffects()
+{
+    const Result<Project> source = readSource();
+    effects_->setText(tr("Reading the source’s slots, publications and subscriptions…"));
+    effects_->setVisible(source.has_value());
+    if (!source || survey_.isRunning())
+        return;
+    survey_.start(
+        [read = *source, access = workspace_.access()](const std::stop_token &stop) {
+            return cloneEffects(read, access.connectUnattended, access.knownHostsFile, stop);
+        },
+        [this, file = source_->edit()->text()](const QStringList &effects) {
+            if (file != source_->edit()->text()) {
+                showEffects();
+                return;
+            }
+            effects_->setText(effects.join(QLatin1Char('\n')));
+            effects_->setVisible(!effects.isEmpty());
+            resize(width(), layout()->totalHeightForWidth(width()));
+        });
 }
 
 void CloneDialog::followKind()

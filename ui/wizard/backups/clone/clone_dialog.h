@@ -28,6 +28,7 @@ private:
     [[nodiscard]] Result<Project> readSource() const;
     [[nodiscard]] Result<Project> cloneOf(const Project &source) const;
     void followSource();
+    void showEffects();
     void followKind();
     void finish(const Project &source, const Result<Secrets> &stored);
     void showError(const Error &error);
@@ -40,8 +41,10 @@ private:
     QLineEdit *value_;
     FileField *secrets_;
     QLineEdit *passphrase_;
+    QLabel *effects_;
     QLabel *error_;
-    Background work_; // last: its thread ends first
+    Background survey_;
+    Background work_; // last: the threads end first
 };
 
 } // namespace howdah::ui
