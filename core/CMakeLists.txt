@@ -28,9 +28,8 @@ howdah_core_library(kit howdah_plan)
 howdah_core_library(preflight howdah_plan)
 howdah_core_library(run howdah_plan)
 howdah_core_library(adopt howdah_plan howdah_cluster)
-howdah_core_library(recovery howdah_run howdah_cluster)
 howdah_core_library(history howdah_run howdah_cluster)
-howdah_core_library(workflow howdah_recovery howdah_adopt)
+howdah_core_library(workflow howdah_run howdah_adopt)
 
 target_link_libraries(howdah_base PRIVATE PkgConfig::sodium)
 # Qt Network is used for QHostAddress only. It loads its plugins (TLS, network information) on first use, which never happens.

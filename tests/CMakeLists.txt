@@ -44,7 +44,6 @@ howdah_unit_tests(remote LIBS howdah_remote howdah_test_support LABELS loopback 
 howdah_unit_tests(layering LIBS howdah_base)
 howdah_unit_tests(kit LIBS howdah_kit howdah_plan_fixtures)
 howdah_unit_tests(record LIBS howdah_plan_fixtures)
-howdah_unit_tests(recovery LIBS howdah_plan_fixtures)
 howdah_unit_tests(workflow LIBS howdah_kit howdah_plan_fixtures LABELS threads)
 howdah_unit_tests(history LIBS howdah_history howdah_test_support LABELS threads)
 target_sources(unit_history PRIVATE unit/cluster/live_cluster.cpp)

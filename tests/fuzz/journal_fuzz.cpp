@@ -6,8 +6,8 @@
 #include "core/run/journal/event_json.h"
 #include "core/run/lock/run_lock_script.h"
 #include "core/secrets/secrets_json.h"
-#include "core/workflow/copies/kept_copy.h"
-#include "core/workflow/extract/extract_report.h"
+#include "core/workflow/restore/copies/kept_copy.h"
+#include "core/workflow/restore/table/extract_report.h"
 #include "tests/fuzz/bytes.h"
 
 #include <QJsonDocument>

@@ -6,11 +6,11 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/base/whole_file.h"
-#include "core/plan/recipes/pgbackrest/clone_recipe.h"
+#include "core/plan/restore/clone_recipe.h"
 #include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
 #include "core/project/target/recovery_target.h"
-#include "core/workflow/clone/clone_effects.h"
+#include "core/workflow/restore/clone/clone_effects.h"
 
 #include <QFile>
 #include <QFileInfo>

@@ -5,7 +5,7 @@
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/base/moment.h"
-#include "core/workflow/copies/kept_copy_workflow.h"
+#include "core/workflow/restore/copies/kept_copy_workflow.h"
 
 namespace howdah::ctl {
 

@@ -4,8 +4,8 @@
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
-#include "core/recovery/recovery_json.h"
-#include "core/workflow/extract/extract_workflow.h"
+#include "core/workflow/restore/recover/recovery_json.h"
+#include "core/workflow/restore/table/extract_workflow.h"
 
 namespace howdah::ctl {
 

@@ -3,7 +3,7 @@
 #include "app/howdahctl/arguments.h"
 #include "app/howdahctl/commands/extract_options.h"
 
-#include "core/recovery/recovery_picture.h"
+#include "core/workflow/restore/recover/recovery_picture.h"
 
 namespace howdah::ctl {
 

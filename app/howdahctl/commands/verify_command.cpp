@@ -5,7 +5,7 @@
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/cluster/status/restore_tests.h"
-#include "core/workflow/verify/verify_workflow.h"
+#include "core/workflow/restore/test/verify_workflow.h"
 
 namespace howdah::ctl {
 

@@ -6,7 +6,7 @@ namespace howdah {
 
 namespace {
 
-// Error codes of howdah.extract and of the scripts in core/workflow/copies.
+// Error codes of howdah.extract and of the scripts in core/workflow/restore/copies.
 constexpr FailurePattern ofExtract[] = {
     {"extract-exists", u"^howdah-error extract-exists (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 already exists in the running cluster"),

@@ -1,6 +1,6 @@
 #include "core/run/engine/step_log.h"
 
-#include "core/run/restore_report.h"
+#include "core/plan/restore/restore_report.h"
 
 namespace howdah {
 

@@ -6,7 +6,7 @@
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
-#include "core/plan/restore_test/restore_test_files.h"
+#include "core/plan/restore/restore_test_files.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"

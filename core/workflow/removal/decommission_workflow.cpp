@@ -5,10 +5,10 @@
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 #include "core/record/cluster_record.h"
-#include "core/recovery/restore_commands.h"
 #include "core/resource/act.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/removal/host_cleanup.h"
+#include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {

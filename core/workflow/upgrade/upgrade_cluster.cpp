@@ -7,8 +7,8 @@
 #include "core/cluster/status/await_healthy.h"
 #include "core/plan/context.h"
 #include "core/record/cluster_record.h"
-#include "core/recovery/restore_method/restore_space.h"
-#include "core/workflow/copies/kept_copy.h"
+#include "core/workflow/restore/copies/kept_copy.h"
+#include "core/workflow/restore/point_in_time/restore_space.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QLocale>

@@ -8,7 +8,7 @@
 #include "core/project/tls_names.h"
 #include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
-#include "core/workflow/copies/kept_copy_workflow.h"
+#include "core/workflow/restore/copies/kept_copy_workflow.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QRegularExpression>

@@ -128,8 +128,8 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
          QStringLiteral("core/remote/ssh/shell_protocol.cpp"),
          QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
          QStringLiteral("core/plan/recipes/pgbackrest/trial_repository.sh"),
-         QStringLiteral("core/recovery/scripts/archive_wal.sh"),
-         QStringLiteral("core/recovery/scripts/back_up_new_timeline.sh"),
+         QStringLiteral("core/workflow/restore/point_in_time/scripts/archive_wal.sh"),
+         QStringLiteral("core/workflow/restore/point_in_time/scripts/back_up_new_timeline.sh"),
          QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp"),
          QStringLiteral("core/workflow/removal/remove_cluster_files.sh"),  // Howdah's records of a cluster
          QStringLiteral("core/plan/recipes/metrics/remove_monitoring.sh"), // monitoring's configuration and metrics
@@ -150,10 +150,10 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
 TEST(Destruction, CopiesAreRemovedByThreeWorkflows)
 {
     expectOnlyIn(QStringLiteral(R"(\bremove_copy\.sh\b)"),
-                 {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp")});
+                 {QStringLiteral("core/workflow/restore/copies/kept_copy_workflow.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bremoveKeptCopy\((?!const ))"),
-                 {QStringLiteral("core/workflow/copies/kept_copy_workflow.cpp"),
-                  QStringLiteral("core/workflow/extract/extract_workflow.cpp"),
+                 {QStringLiteral("core/workflow/restore/copies/kept_copy_workflow.cpp"),
+                  QStringLiteral("core/workflow/restore/table/extract_workflow.cpp"),
                   QStringLiteral("core/workflow/upgrade/upgrade_commands.cpp")});
 }
 
@@ -205,10 +205,10 @@ TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
 TEST(Destruction, EtcdIsMadeAnewInOnePlace)
 {
     expectOnlyIn(QStringLiteral(R"(ETCD_FORCE_NEW_CLUSTER)"),
-                 {QStringLiteral("core/recovery/scripts/force_new_etcd_cluster.sh"),
-                  QStringLiteral("core/recovery/etcd_commands.cpp")});
+                 {QStringLiteral("core/workflow/restore/recover/scripts/force_new_etcd_cluster.sh"),
+                  QStringLiteral("core/workflow/restore/recover/etcd_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"(\b(force_new_etcd_cluster|rejoin_etcd|delete_position_keys)\.sh\b)"),
-                 {QStringLiteral("core/recovery/etcd_commands.cpp")});
+                 {QStringLiteral("core/workflow/restore/recover/etcd_commands.cpp")});
     // A member off the list loses its vote and no data; a plan says which, and refuses to take more than the quorum can spare.
     expectOnlyIn(QStringLiteral(R"(etcdctl \S+ member remove)"),
                  {QStringLiteral("core/plan/scripts/add_etcd_learner.sh"),
@@ -216,9 +216,9 @@ TEST(Destruction, EtcdIsMadeAnewInOnePlace)
     expectOnlyIn(QStringLiteral(R"(\b(add_etcd_learner|remove_etcd_members)\.sh\b)"),
                  {QStringLiteral("core/plan/etcd_member_commands.cpp")});
     expectOnlyIn(QStringLiteral(R"(etcdctl \S+ del)"),
-                 {QStringLiteral("core/recovery/scripts/delete_position_keys.sh")});
+                 {QStringLiteral("core/workflow/restore/recover/scripts/delete_position_keys.sh")});
     expectOnlyIn(QStringLiteral(R"((forceEtcd|joinEtcd|forgetPosition)\((?!const |context\b))"),
-                 {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
+                 {QStringLiteral("core/workflow/restore/recovery_plan.cpp")});
 }
 
 namespace {
@@ -244,13 +244,13 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
     expectOnlyIn(QStringLiteral(R"(--type=time\b)"), {QStringLiteral("core/programs/howdah/restore/replay.py"),
                                                       QStringLiteral("templates/documents/runbook.html")});
     expectOnlyIn(QStringLiteral(R"(\b(rename_data|swap_in_restored_data|rewind_member|discard_working_copy)\.sh\b)"),
-                 {QStringLiteral("core/recovery/restore_commands.cpp"),
+                 {QStringLiteral("core/workflow/restore/point_in_time/restore_commands.cpp"),
                   QStringLiteral("core/workflow/upgrade/scripts/swap_version.sh")});
     expectOnlyIn(QStringLiteral(R"(\b(swap_version|set_system_identifier)\.sh\b)"),
                  {QStringLiteral("core/workflow/upgrade/upgrade_commands.cpp")});
     expectOnlyIn(QStringLiteral(
                      R"((putDataAside|takeCopy|endRecovery|releaseData|rewindMember|discardWorkingCopy)\((?!const ))"),
-                 {QStringLiteral("core/workflow/recovery/recovery_plan.cpp")});
+                 {QStringLiteral("core/workflow/restore/recovery_plan.cpp")});
 }
 
 // The restore program removes only the directories of the copy that it is creating.

@@ -1,7 +1,7 @@
 #include "ui/monitor/backups/backup_view.h"
 
 #include "core/base/moment.h"
-#include "core/recovery/restorable_stretches.h"
+#include "core/workflow/restore/point_in_time/restorable_stretches.h"
 #include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/backups/backup_model.h"
 #include "ui/monitor/backups/restore_test_bar.h"

@@ -1,6 +1,6 @@
 #include "ui/monitor/backups/recovery_dialog.h"
 
-#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/recovery/recovery_picture.h"
+#include "core/workflow/restore/recover/recovery_picture.h"
 #include "ui/monitor/operations/operation_run.h"
 
 #include <QDialog>

@@ -1,8 +1,8 @@
 #include "ui/monitor/backups/restore_test_dialog.h"
 
 #include "core/project/repositories.h"
+#include "core/workflow/restore/test/verify_workflow.h"
 #include "core/workflow/runner.h"
-#include "core/workflow/verify/verify_workflow.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/monitor/operations/effect_list.h"
 #include "ui/monitor/operations/operation_progress.h"

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workflow/copies/kept_copy_workflow.h"
+#include "core/workflow/restore/copies/kept_copy_workflow.h"
 #include "ui/monitor/operations/operation_run.h"
 
 #include <QDialog>

@@ -2,8 +2,8 @@
 
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
+#include "core/workflow/restore/test/verify_workflow.h"
 #include "core/workflow/runner.h"
-#include "core/workflow/verify/verify_workflow.h"
 #include "ui/document/hand_over.h"
 #include "ui/widgets/text.h"
 

@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/project/project.h"
-#include "core/workflow/extract/extract_order.h"
+#include "core/workflow/restore/table/extract_order.h"
 
 #include <QObject>
 

@@ -2,9 +2,9 @@
 
 #include "core/base/moment.h"
 #include "core/project/repositories.h"
-#include "core/recovery/restorable_stretches.h"
-#include "core/workflow/extract/extract_workflow.h"
-#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/restore/point_in_time/restorable_stretches.h"
+#include "core/workflow/restore/recovery_workflow.h"
+#include "core/workflow/restore/table/extract_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/monitor/inspector/fact_grid.h"
 #include "ui/monitor/operations/danger_head.h"

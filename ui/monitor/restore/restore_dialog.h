@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/workflow/extract/extract_order.h"
+#include "core/workflow/restore/table/extract_order.h"
 #include "ui/monitor/backups/recovery_dialog.h"
 
 #include <QDateTime>

@@ -2,7 +2,7 @@
 
 #include "core/platform/platform.h"
 #include "core/project/parameter_table.h"
-#include "core/workflow/copies/kept_copy.h"
+#include "core/workflow/restore/copies/kept_copy.h"
 #include "core/workflow/runner.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "ui/document/questions/question_stack.h"

@@ -2,8 +2,8 @@
 
 #include "core/cluster/config/setting_text.h"
 #include "core/facts/postgres/unmet_settings.h"
+#include "core/plan/restore/verified_restore.h"
 #include "core/plan/summary/plan_summary.h"
-#include "core/plan/verified_restore.h"
 #include "ui/document/open_checks.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/forms/field_labels.h"

@@ -1,6 +1,6 @@
 #include "ui/wizard/review/review_page.h"
 
-#include "core/plan/verified_restore.h"
+#include "core/plan/restore/verified_restore.h"
 #include "ui/document/sentence.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"

@@ -3,8 +3,8 @@
 #include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
-#include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/restore/start_from_backup.h"
 
 #include <algorithm>
 

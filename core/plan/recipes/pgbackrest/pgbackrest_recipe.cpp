@@ -1,10 +1,10 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
-#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
-#include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/restore/clone_recipe.h"
+#include "core/plan/restore/start_from_backup.h"
 
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"

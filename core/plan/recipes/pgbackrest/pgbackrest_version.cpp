@@ -1,8 +1,8 @@
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
-#include "core/plan/recipes/pgbackrest/clone_recipe.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/restore/clone_recipe.h"
 #include "core/project/clone/clone_source.h"
 #include "core/project/repositories.h"
 

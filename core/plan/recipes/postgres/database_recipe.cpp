@@ -1,10 +1,10 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/patroni/await_member.h"
-#include "core/plan/recipes/pgbackrest/clone_recipe.h"
-#include "core/plan/recipes/pgbackrest/start_from_backup.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/restore/clone_recipe.h"
+#include "core/plan/restore/start_from_backup.h"
 
 #include "core/project/postgis.h"
 #include "core/project/required_secrets.h"

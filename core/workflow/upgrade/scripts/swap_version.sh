@@ -44,7 +44,7 @@ case $incoming in .before-upgrade-*)
     sync "$1$incoming/pg_replslot"
     ;;
 esac
-. core/recovery/scripts/rename_data.sh
+. core/workflow/restore/point_in_time/scripts/rename_data.sh
 if [ "$kept" = "$data.upgrade-linked" ] && [ -d "$kept" ]; then # it shares its files with the new version, and must never be started
     rm -f "$kept/global/pg_control"
     sync "$kept/global"

@@ -1,11 +1,11 @@
 #include "tests/unit/ui/monitor/scenes.h"
 
-#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/runner.h"
 #include "tests/support/ui/samples.h"
-#include "tests/unit/recovery/found.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
+#include "tests/unit/workflow/restore/found.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 #include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/backups/backup_dialog.h"

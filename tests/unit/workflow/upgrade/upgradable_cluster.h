@@ -2,7 +2,7 @@
 
 #include "core/workflow/runner.h"
 #include "core/workflow/upgrade/upgrade_workflow.h"
-#include "tests/unit/recovery/restorable_cluster.h"
+#include "tests/unit/workflow/restore/restorable_cluster.h"
 
 namespace howdah::test {
 

@@ -1,6 +1,6 @@
 #include "core/workflow/upgrade/upgrade_workflow.h"
 
-#include "core/workflow/recovery/recovery_workflow.h"
+#include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
 #include "tests/unit/plan/plan_fixture.h"

@@ -6,7 +6,7 @@
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/keychain_secret_store.h"
-#include "core/workflow/clone/clone_effects.h"
+#include "core/workflow/restore/clone/clone_effects.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/forms/file_field.h"
 #include "ui/widgets/text.h"

@@ -1,0 +1,100 @@
+#include "core/plan/restore/verified_restore.h"
+
+#include "core/plan/context.h"
+#include "core/plan/recipes/pooler/pooler_role.h"
+#include "core/plan/recipes/postgres/role_sql.h"
+#include "core/project/availability/pooler.h"
+#include "core/project/layout/disk_layout.h"
+#include "core/tools/host_program.h"
+
+#include <QJsonArray>
+#include <QJsonObject>
+
+namespace howdah {
+
+QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore)
+{
+    QJsonArray roles;
+    for (const PasswordRole &account : passwordRoles(project))
+        roles.append(account.role);
+    QJsonObject tablespaces;
+    for (const TablespaceLocation &tablespace : declaredTablespaces(project))
+        tablespaces.insert(tablespace.name, tablespace.directory);
+    QJsonObject order{{QStringLiteral("mode"), QLatin1String(mode)},
+                      {QStringLiteral("stanza"), project.cluster},
+                      {QStringLiteral("port"), project.postgres.port},
+                      {QStringLiteral("copy"), restore.directory},
+                      {QStringLiteral("bin"), restore.binDir},
+                      {QStringLiteral("target"),
+                       targetTime(restore.target).isValid() ? targetTime(restore.target).toMSecsSinceEpoch() : 0},
+                      {QStringLiteral("target_kind"), name(restore.target.kind)},
+                      {QStringLiteral("target_value"), restore.target.value},
+                      {QStringLiteral("target_exclusive"), restore.target.exclusive},
+                      {QStringLiteral("repository"), restore.repository},
+                      {QStringLiteral("timeline"), restore.timeline},
+                      {QStringLiteral("only_copy"), restore.onlyCopy},
+                      {QStringLiteral("accepted"), restore.accepted},
+                      {QStringLiteral("incomplete_file"), incompleteRestoreFile(project)},
+                      {QStringLiteral("live_socket"), QStringLiteral("/var/run/postgresql")},
+                      {QStringLiteral("patroni_config"), ClusterPaths(project.cluster).patroniConfig()},
+                      {QStringLiteral("seed"), restore.seed},
+                      {QStringLiteral("wal"), walDirectory(project)},
+                      {QStringLiteral("tablespaces"), tablespaces},
+                      {QStringLiteral("damaged_file"), damagedBackupFile(project)},
+                      {QStringLiteral("roles"), roles}};
+    if (hasPooler(project))
+        order.insert(QStringLiteral("pooler_sql"), poolerRoleSql());
+    return order;
+}
+
+namespace {
+
+QJsonObject withClone(QJsonObject order, const std::optional<CloneOrder> &clone)
+{
+    if (!clone)
+        return order;
+    order.insert(QStringLiteral("stanza"), clone->stanza);
+    order.insert(QStringLiteral("clone_config"), clone->config);
+    order.insert(QStringLiteral("clone_roles"), clone->rolesSql);
+    order.insert(QStringLiteral("clone_version"), clone->version);
+    return order;
+}
+
+Command verifiedRestoreCommand(const Project &project, const char *mode, const VerifiedRestore &restore)
+{
+    return hostProgram("restore.main", withClone(restoreProgramOrder(project, mode, restore), restore.clone));
+}
+
+} // namespace
+
+Command restoreAndVerify(const Project &project, const VerifiedRestore &restore)
+{
+    return verifiedRestoreCommand(project, "restore", restore).within(std::chrono::hours(24 * 7));
+}
+
+Command prepareInPlace(const Project &project, const VerifiedRestore &restore)
+{
+    return verifiedRestoreCommand(project, "prepare", restore).within(std::chrono::hours(24));
+}
+
+Command publishTimeline(const Project &project, const QString &directory, const QString &binDir)
+{
+    return verifiedRestoreCommand(project, "publish", {directory, binDir}).within(std::chrono::hours(24));
+}
+
+QString incompleteRestoreFile(const Project &project)
+{
+    return QStringLiteral("/run/postgresql/howdah-restore-%1.incomplete").arg(project.cluster);
+}
+
+QString damagedBackupFile(const Project &project)
+{
+    return QStringLiteral("/run/postgresql/howdah-restore-%1.damaged").arg(project.cluster);
+}
+
+bool restoresFromBackup(const Step &step)
+{
+    return step.id.endsWith(QLatin1String("/restore"));
+}
+
+} // namespace howdah

@@ -1,0 +1,31 @@
+#pragma once
+
+#include "core/plan/restore/restore_report.h"
+#include "core/workflow/restore/table/extract_order.h"
+
+#include <QJsonObject>
+#include <QStringList>
+
+#include <optional>
+
+namespace howdah {
+
+/// What the program howdah.extract.main has recovered.
+struct ExtractReport {
+    qint64 tables = 0; ///< partitions are not counted
+    qint64 rows = 0;
+    qint64 bytes = 0;                ///< of a dump
+    QByteArray sha256{};             ///< of a dump, in hexadecimal
+    QStringList notes{};             ///< how the result differs from the original; whole sentences
+    std::optional<TableDrop> drop{}; ///< the recovery target, if it was searched for
+};
+
+/// Absent if the output has no report.
+[[nodiscard]] std::optional<ExtractReport> parseExtractReport(const QByteArray &output);
+
+/// `drops`: as in RestoreReport.
+void addDrops(ExtractReport &report, const std::vector<TableDrop> &drops);
+
+[[nodiscard]] QJsonObject toJson(const ExtractOrder &order, const ExtractReport &report);
+
+} // namespace howdah
