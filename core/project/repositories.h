@@ -6,7 +6,7 @@
 namespace howdah {
 
 /// A repository together with the names that it has in the project file, in the secret store and on the hosts.
-/// To read and write its keys, call readRepository() in reader_v1.cpp and repositoryMap() in project_writer.cpp.
+/// To read and write its keys, call locationFields() in project_fields.cpp.
 struct Repository : RepositorySettings {
     int number = 1;                                   ///< the N of pgBackRest's repoN-* options
     QString keyPrefix = QStringLiteral("backup");     ///< "backup", "backup.second"

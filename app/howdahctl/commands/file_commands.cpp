@@ -4,8 +4,8 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/import/import.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/project/file/project_file.h"
-#include "core/project/file/project_words.h"
 #include "core/secrets/file_secret_store.h"
 
 #include <QFile>
@@ -81,12 +81,7 @@ int runNew(const QString &output, const QString &preset)
         return report(absent.error());
     // An example that shows the shape; the addresses are those of documentation.
     Project project = newProject();
-    FailoverPreset chosen = presetOfNewProjects;
-    for (const auto &[word, value] : words::failoverPreset) {
-        if (preset == QLatin1String(word))
-            chosen = value;
-    }
-    applyPreset(chosen, project.patroni);
+    applyPreset(failoverPresetNamed(preset), project.patroni);
     project.patroni.selfFencing = true;
     project.cluster = QStringLiteral("prod");
     project.ssh.user = QStringLiteral("admin");

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/overloaded.h"
 #include "core/cluster/operation/operation.h"
 
 #include <QCoreApplication>
@@ -9,11 +10,6 @@
 namespace howdah {
 
 // What the files of operation.h share.
-
-template <typename... Visitors> struct Overloaded : Visitors... {
-    using Visitors::operator()...;
-};
-template <typename... Visitors> Overloaded(Visitors...) -> Overloaded<Visitors...>;
 
 /// In the language of the program; what is sent and recorded elsewhere is named by operationName().
 struct Words {

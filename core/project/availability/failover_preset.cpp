@@ -2,6 +2,17 @@
 
 namespace howdah {
 
+QStringList failoverPresetNames()
+{
+    return {QStringLiteral("none"), QStringLiteral("fast"), QStringLiteral("normal"), QStringLiteral("patient")};
+}
+
+FailoverPreset failoverPresetNamed(const QString &name)
+{
+    const qsizetype index = failoverPresetNames().indexOf(name);
+    return index < 0 ? presetOfNewProjects : static_cast<FailoverPreset>(index);
+}
+
 void applyPreset(FailoverPreset preset, PatroniSettings &patroni)
 {
     const auto set = [&](int ttl, int loopWait, int retryTimeout, std::optional<int> primaryStartTimeout) {

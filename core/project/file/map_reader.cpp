@@ -188,9 +188,13 @@ void MapReader::maps(const QString &key, const std::function<void(MapReader &)> 
     }
 }
 
-QString MapReader::oneOf(const QStringList &known)
+void MapReader::choice(const QString &key, const QStringList &words, const std::function<void(const QString &)> &set)
 {
-    return ReaderText::tr("one of %1").arg(known.join(QStringLiteral(", ")));
+    const YamlValue *value = takeScalar(key, ReaderText::tr("one of %1").arg(words.join(QStringLiteral(", "))));
+    if (value != nullptr && words.contains(value->text))
+        set(value->text);
+    else if (value != nullptr)
+        unknownChoice(key, *value, words);
 }
 
 void MapReader::finish()

@@ -44,8 +44,7 @@ public:
     void texts(const QString &key, QStringList &into);
     void textMap(const QString &key, QMap<QString, QString> &into);
 
-    template <typename Enum> using Choices = std::initializer_list<std::pair<const char *, Enum>>;
-    template <typename Enum> void choice(const QString &key, Enum &into, Choices<Enum> choices);
+    void choice(const QString &key, const QStringList &words, const std::function<void(const QString &)> &set);
 
     void map(const QString &key, const std::function<void(MapReader &)> &read);
     /// A list of maps: `read` is called for each.
@@ -66,7 +65,6 @@ private:
     /// Whether "" is a valid value, which the hint for a missing value then offers.
     enum class EmptyText { Invalid, Valid };
 
-    [[nodiscard]] static QString oneOf(const QStringList &known);
     const YamlValue *take(const QString &key);
     [[nodiscard]] const YamlValue *takeScalar(const QString &key, const QString &expected,
                                               EmptyText empty = EmptyText::Invalid);
@@ -84,22 +82,5 @@ private:
     QStringList known_;
     QStringList former_; ///< no longer offered
 };
-
-template <typename Enum> void MapReader::choice(const QString &key, Enum &into, Choices<Enum> choices)
-{
-    QStringList known;
-    for (const auto &entry : choices)
-        known.append(QLatin1String(entry.first));
-    const YamlValue *value = takeScalar(key, oneOf(known));
-    if (value == nullptr)
-        return;
-    for (const auto &[word, meaning] : choices) {
-        if (value->text == QLatin1String(word)) {
-            into = meaning;
-            return;
-        }
-    }
-    unknownChoice(key, *value, known);
-}
 
 } // namespace howdah

@@ -49,10 +49,10 @@ TEST(ProjectReference, ShowsTheDefaults)
 
 TEST(ProjectReference, NamesEveryKey)
 {
-    static const QRegularExpression key(QStringLiteral(R"re(\.\w+\(QStringLiteral\("(\w+)"\))re"));
+    static const QRegularExpression key(QStringLiteral(R"re(\{"(\w+)", (?:&|oneOf|itemsOf|fieldsOf|Fields))re"));
     const QString page = QString::fromUtf8(contentOf("/resources/help/project-file.md"));
     int keys = 0;
-    for (auto it = key.globalMatch(QString::fromUtf8(contentOf("/core/project/file/reader_v1.cpp"))); it.hasNext();
+    for (auto it = key.globalMatch(QString::fromUtf8(contentOf("/core/project/file/project_fields.cpp"))); it.hasNext();
          ++keys) {
         const QString name = it.next().captured(1);
         EXPECT_TRUE(page.contains(QRegularExpression(QStringLiteral("\\b%1: ?").arg(name)))) << name.toStdString();

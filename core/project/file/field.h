@@ -1,0 +1,50 @@
+#pragma once
+
+#include "core/project/project.h"
+
+#include <functional>
+#include <variant>
+
+namespace howdah {
+
+class MapReader;
+struct Field;
+
+/// The keys of one map, in the order in which they are read and written.
+using Fields = std::vector<Field>;
+
+/// A key of the project file, and the place of its value in one Project. Its default is what a new struct has there.
+struct Field {
+    struct Bounded {
+        int *value;
+        int minimum;
+        int maximum;
+    };
+    struct Choice {
+        QStringList words;
+        std::function<QString()> get;
+        std::function<void(const QString &)> set;
+        bool setsDefaults = false; ///< `set` changes the keys that follow
+    };
+    /// A list of maps.
+    struct Items {
+        std::function<std::vector<Fields>()> all;
+        std::function<Fields()> append;
+    };
+    /// An integer key of an earlier release. It is only read.
+    struct Former {
+        std::function<void(MapReader &)> read;
+    };
+
+    const char *key;
+    /// An absent optional is written as "unmanaged".
+    std::variant<QString *, bool *, int *, qint64 *, std::optional<int> *, QStringList *, QMap<QString, QString> *,
+                 std::set<Role> *, Bounded, Choice, Fields, Items, Former>
+        value;
+    bool isAlwaysWritten = false;
+};
+
+/// The whole file. `format` is the value of its first key. The result refers to both arguments.
+[[nodiscard]] Fields projectFields(Project &project, int &format);
+
+} // namespace howdah

@@ -1,0 +1,397 @@
+#include "core/project/calendar.h"
+#include "core/project/file/field.h"
+#include "core/project/file/map_reader.h"
+#include "core/project/file/project_file.h"
+
+#include "core/project/availability/failover_preset.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+constexpr bool alwaysWritten = true;
+
+template <typename Enum> Field::Choice oneOf(Enum &value, const std::vector<std::pair<const char *, Enum>> &words)
+{
+    QStringList known;
+    std::vector<Enum> meanings;
+    for (const auto &[word, meaning] : words) {
+        known << QLatin1String(word);
+        meanings.push_back(meaning);
+    }
+    return {known, [=, &value] { return known.value(std::ranges::find(meanings, value) - meanings.begin()); },
+            [=, &value](const QString &word) { value = meanings.at(static_cast<std::size_t>(known.indexOf(word))); }};
+}
+
+template <typename Item> Field::Items itemsOf(std::vector<Item> &list, Fields (*fields)(Item &))
+{
+    return {[&list, fields] {
+                std::vector<Fields> all(list.size());
+                std::ranges::transform(list, all.begin(), fields);
+                return all;
+            },
+            [&list, fields] { return fields(list.emplace_back()); }};
+}
+
+Fields joinedFields(std::initializer_list<Fields> parts)
+{
+    Fields all;
+    for (const Fields &part : parts)
+        all.insert(all.end(), part.begin(), part.end());
+    return all;
+}
+
+Fields fieldsOf(SshAccess &ssh)
+{
+    return {{"user", &ssh.user}, {"port", &ssh.port}, {"key", &ssh.key}, {"jump_host", &ssh.jumpHost}};
+}
+
+Fields fieldsOf(Host &host)
+{
+    return {
+        {"name", &host.name, alwaysWritten},
+        {"address", &host.address, alwaysWritten},
+        {"cluster_address", &host.clusterAddress},
+        {"roles", &host.roles, alwaysWritten},
+        {"ssh", fieldsOf(host.ssh)},
+        {"devices", &host.devices},
+        {"adopt", &host.adopt},
+        {"tags", Fields{{"nofailover", &host.tags.noFailover},
+                        {"failover_priority", &host.tags.failoverPriority},
+                        {"nosync", &host.tags.noSync},
+                        {"noloadbalance", &host.tags.noLoadBalance},
+                        {"clonefrom", &host.tags.cloneFrom}}},
+    };
+}
+
+Fields fieldsOf(OsSettings &os)
+{
+    return {{"upgrade", &os.upgrade}, {"allow_reboot", &os.allowReboot}, {"time_sync", &os.timeSync}};
+}
+
+Fields fieldsOf(WipePermission &permission)
+{
+    return {{"host", &permission.host, alwaysWritten}, {"device", &permission.deviceId, alwaysWritten}};
+}
+
+Fields fieldsOf(DiskSettings &disks)
+{
+    using enum DiskMode;
+    return {
+        {"mode", oneOf(disks.mode, {{"none", None}, {"ownership", OwnershipOnly}, {"format", FormatAndMount}})},
+        {"filesystem", oneOf(disks.filesystem, {{"xfs", Filesystem::Xfs}, {"ext4", Filesystem::Ext4}})},
+        {"mount_points", &disks.mountPoints},
+        {"allow_wipe", itemsOf(disks.allowWipe, fieldsOf)},
+    };
+}
+
+Fields fieldsOf(PackageSettings &packages)
+{
+    using enum PackageSource;
+    return {
+        {"source", oneOf(packages.source, {{"distribution", Distribution}, {"pgdg", Pgdg}, {"custom", Custom}}),
+         alwaysWritten},
+        {"repository", Fields{{"definition", &packages.repository.definition},
+                              {"key_file", &packages.repository.keyFile},
+                              {"names", &packages.repository.packageNames},
+                              {"bin_dir", &packages.repository.binDir},
+                              {"user", &packages.repository.user}}},
+        {"proxy", &packages.proxy},
+        {"folder", &packages.folder},
+        {"extra", &packages.extra},
+    };
+}
+
+Fields fieldsOf(Tablespace &tablespace)
+{
+    return {{"name", &tablespace.name, alwaysWritten}, {"parent", &tablespace.parent, alwaysWritten}};
+}
+
+Fields fieldsOf(Database &database)
+{
+    return {{"name", &database.name, alwaysWritten}, {"owner", &database.owner}, {"extensions", &database.extensions}};
+}
+
+Fields fieldsOf(LogicalSlot &slot)
+{
+    return {{"name", &slot.name, alwaysWritten}, {"database", &slot.database, alwaysWritten}, {"plugin", &slot.plugin}};
+}
+
+Fields fieldsOf(ServerToStop &server)
+{
+    return {{"host", &server.host, alwaysWritten}, {"cluster", &server.cluster, alwaysWritten}};
+}
+
+Fields fieldsOf(PostgresSettings &postgres)
+{
+    return {
+        {"version", &postgres.version},
+        {"port", &postgres.port, alwaysWritten},
+        {"data_parent", &postgres.dataParent},
+        {"wal_parent", &postgres.walParent},
+        {"temp_parent", &postgres.tempParent},
+        {"tablespaces", itemsOf(postgres.tablespaces, fieldsOf)},
+        {"extensions", &postgres.extensions},
+        {"postgis_exclude", &postgres.postgisExclude},
+        {"databases", itemsOf(postgres.databases, fieldsOf)},
+        {"slots", itemsOf(postgres.logicalSlots, fieldsOf)},
+        {"parameters", &postgres.parameters},
+        {"client_networks", &postgres.clientNetworks},
+        {"hba", &postgres.hba},
+        {"listen", oneOf(postgres.listen, {{"cluster", Listen::Cluster}, {"all", Listen::All}})},
+        {"data_checksums", &postgres.dataChecksums},
+        {"locale", &postgres.locale},
+        {"first_leader", &postgres.firstLeader},
+        {"adopted", &postgres.adopted},
+        {"stop_other_servers", itemsOf(postgres.stopOtherServers, fieldsOf)},
+    };
+}
+
+Fields fieldsOf(PatroniSettings &patroni)
+{
+    const Field::Choice preset{
+        failoverPresetNames(), [&patroni] { return failoverPresetNames().at(static_cast<int>(presetOf(patroni))); },
+        [&patroni](const QString &word) { applyPreset(failoverPresetNamed(word), patroni); }, true};
+    return {
+        {"rest_port", &patroni.restPort},
+        {"failover_preset", preset},
+        {"ttl", &patroni.ttl},
+        {"loop_wait", &patroni.loopWait},
+        {"retry_timeout", &patroni.retryTimeout},
+        {"primary_start_timeout", &patroni.primaryStartTimeout},
+        {"failsafe_mode",
+         oneOf(patroni.failsafeMode,
+               {{"unmanaged", FailsafeMode::Unmanaged}, {"true", FailsafeMode::On}, {"false", FailsafeMode::Off}})},
+        {"maximum_lag_on_failover", &patroni.maximumLagOnFailover},
+        {"synchronous_mode",
+         oneOf(patroni.synchronousMode,
+               {{"off", SynchronousMode::Off}, {"on", SynchronousMode::On}, {"strict", SynchronousMode::Strict}})},
+        {"quorum_commit", &patroni.quorumCommit},
+        {"self_fencing", &patroni.selfFencing},
+        {"synchronous_node_count", &patroni.synchronousNodeCount},
+        {"watchdog", oneOf(patroni.watchdog, {{"off", WatchdogMode::Off},
+                                              {"automatic", WatchdogMode::Automatic},
+                                              {"softdog", WatchdogMode::Softdog},
+                                              {"required", WatchdogMode::Required}})},
+        {"foreign", Fields{{"unit", &patroni.foreign.unit},
+                           {"data_dir", &patroni.foreign.dataDirectory},
+                           {"rest_user", &patroni.foreign.restUser}}},
+    };
+}
+
+Fields fieldsOf(EtcdSettings &etcd)
+{
+    return {
+        {"client_port", &etcd.clientPort},
+        {"peer_port", &etcd.peerPort},
+        {"own_service", &etcd.ownService},
+        {"data_parent", &etcd.dataParent},
+    };
+}
+
+Field uriStyleField(S3UriStyle &style)
+{
+    return {"uri_style", oneOf(style, {{"host", S3UriStyle::Host}, {"path", S3UriStyle::Path}})};
+}
+
+Fields fieldsOf(S3Settings &s3)
+{
+    using enum S3Credentials;
+    return {
+        {"bucket", &s3.bucket},
+        {"endpoint", &s3.endpoint},
+        {"port", &s3.port},
+        {"region", &s3.region},
+        uriStyleField(s3.uriStyle),
+        {"credentials", oneOf(s3.credentials, {{"keys", Keys}, {"instance-role", InstanceRole}})},
+        {"ca_file", &s3.caFile},
+    };
+}
+
+Fields fieldsOf(AzureSettings &azure)
+{
+    return {
+        {"account", &azure.account},
+        {"container", &azure.container},
+        {"endpoint", &azure.endpoint},
+        {"port", &azure.port},
+        uriStyleField(azure.uriStyle),
+        {"key_type", oneOf(azure.keyType, {{"shared", AzureKeyType::Shared}, {"sas", AzureKeyType::Sas}})},
+        {"ca_file", &azure.caFile},
+    };
+}
+
+Fields fieldsOf(SftpSettings &sftp)
+{
+    return {{"host", &sftp.host}, {"port", &sftp.port}, {"user", &sftp.user}, {"host_key", &sftp.hostKey}};
+}
+
+Fields locationFields(RepositorySettings &repository, bool isTypeAlwaysWritten = false)
+{
+    using enum RepositoryType;
+    return {
+        {"type",
+         oneOf(repository.type, {{"none", None}, {"s3", S3}, {"posix", Posix}, {"azure", Azure}, {"sftp", Sftp}}),
+         isTypeAlwaysWritten},
+        {"s3", fieldsOf(repository.s3)},
+        {"azure", fieldsOf(repository.azure)},
+        {"sftp", fieldsOf(repository.sftp)},
+        {"path", &repository.path},
+        {"encrypt", &repository.encrypt},
+    };
+}
+
+Fields scheduleFields(RepositorySettings &repository)
+{
+    return {
+        {"retain_days", &repository.retainDays},
+        {"retain_differential", &repository.retainDifferential},
+        {"full_schedule", &repository.fullSchedule},
+        {"differential_schedule", &repository.differentialSchedule},
+    };
+}
+
+Fields fieldsOf(CloneSource &source)
+{
+    using enum TargetKind;
+    const Fields own{
+        {"cluster", &source.cluster},
+        {"target_type",
+         oneOf(source.target.kind,
+               {{"latest", Latest}, {"time", Time}, {"lsn", Lsn}, {"xid", Xid}, {"name", Name}, {"backup", Backup}})},
+        {"target", &source.target.value},
+        {"target_exclusive", &source.target.exclusive},
+    };
+    return joinedFields({locationFields(source.repository), own});
+}
+
+/// Converts a number of full backups to as many days as keep at least that number.
+void carryOverRetention(MapReader &map, BackupSettings &backup)
+{
+    const auto former = QStringLiteral("retain_full");
+    const std::optional<int> fulls = map.formerInteger(former);
+    if (!fulls)
+        return;
+    const QString what = ReaderText::tr("\"backup.retain_full\" has been replaced by retain_days");
+    if (map.has(QStringLiteral("retain_days"))) {
+        map.replaced(former, what, ReaderText::tr("Remove the line: it has no effect."));
+        return;
+    }
+    backup.retainDays = std::clamp(*fulls, 1, 1000) * mostDaysBetween(backup.fullSchedule);
+    map.replaced(
+        former, what,
+        ReaderText::tr("Full backups are now retained by age. For equivalent retention, write retain_days: %1.")
+            .arg(backup.retainDays));
+}
+
+Fields fieldsOf(BackupSettings &backup)
+{
+    const Fields own{
+        {"retain_full", Field::Former{[&backup](MapReader &map) { carryOverRetention(map, backup); }}},
+        {"replicas_from_backup", &backup.replicasFromBackup},
+        {"start_from_backup", &backup.startFromBackup},
+        {"start_from_repository", &backup.startFromRepository},
+        {"second", joinedFields({locationFields(backup.second), scheduleFields(backup.second)})},
+        {"source", fieldsOf(backup.source)},
+        {"test", Fields{{"schedule", &backup.test.schedule},
+                        {"host", &backup.test.host},
+                        {"sql", &backup.test.sql},
+                        {"database", &backup.test.database}}},
+    };
+    return joinedFields({locationFields(backup, alwaysWritten), scheduleFields(backup), own});
+}
+
+Fields fieldsOf(HaproxySettings &haproxy)
+{
+    return {
+        {"primary_port", &haproxy.primaryPort, alwaysWritten},
+        {"replica_port", &haproxy.replicaPort, alwaysWritten},
+        {"stats_port", &haproxy.statsPort},
+        {"stats_bind", &haproxy.statsBind},
+        {"stats_user", &haproxy.statsUser},
+        {"maximum_replica_lag", &haproxy.maximumReplicaLag},
+        {"read_fallback", &haproxy.readFallback},
+        {"virtual_ip", &haproxy.virtualIp},
+        {"virtual_router_id", &haproxy.virtualRouterId},
+    };
+}
+
+Fields fieldsOf(PoolerSettings &pooler)
+{
+    return {
+        {"enabled", &pooler.enabled},
+        {"mode", oneOf(pooler.mode, {{"transaction", PoolMode::Transaction}, {"session", PoolMode::Session}})},
+        {"primary_port", &pooler.primaryPort},
+        {"replica_port", &pooler.replicaPort},
+        {"pool_size", &pooler.poolSize},
+        {"max_clients", &pooler.maxClients},
+    };
+}
+
+Fields fieldsOf(SecuritySettings &security)
+{
+    return {
+        {"tls", &security.tls},
+        {"plain_clients", &security.plainClients},
+        {"names", &security.names},
+        {"ca_file", &security.caFile},
+        {"ca_key_file", &security.caKeyFile},
+        {"firewall", oneOf(security.firewall, {{"open", FirewallSetting::Open}, {"leave", FirewallSetting::Leave}})},
+    };
+}
+
+Fields fieldsOf(MonitoringSettings &monitoring)
+{
+    return {
+        {"scrapers", &monitoring.scrapers},
+        {"prometheus", &monitoring.prometheus},
+        {"hosts", &monitoring.hosts},
+        {"retain_days", &monitoring.retainDays},
+        {"retain_mb", &monitoring.retainMegabytes},
+        {"email", Fields{{"to", &monitoring.email.to},
+                         {"from", &monitoring.email.from},
+                         {"server", &monitoring.email.server},
+                         {"port", &monitoring.email.port},
+                         {"user", &monitoring.email.user},
+                         {"tls", &monitoring.email.tls}}},
+        {"webhook", &monitoring.webhook},
+        {"slack", &monitoring.slack},
+        {"pagerduty", &monitoring.pagerDuty},
+        {"heartbeat", &monitoring.heartbeat},
+        {"ca_file", &monitoring.caFile},
+        {"ports", Fields{{"node", &monitoring.ports.node},
+                         {"etcd", &monitoring.ports.etcd},
+                         {"haproxy", &monitoring.ports.haproxy},
+                         {"prometheus", &monitoring.ports.prometheus},
+                         {"alertmanager", &monitoring.ports.alertmanager}}},
+    };
+}
+
+} // namespace
+
+Fields projectFields(Project &project, int &format)
+{
+    return {
+        {"howdah", Field::Bounded{&format, projectFormat, projectFormat}, alwaysWritten},
+        {"id", &project.id, alwaysWritten},
+        {"cluster", &project.cluster, alwaysWritten},
+        {"ssh", fieldsOf(project.ssh)},
+        {"hosts", itemsOf(project.hosts, fieldsOf)},
+        {"os", fieldsOf(project.os)},
+        {"disks", fieldsOf(project.disks)},
+        {"packages", fieldsOf(project.packages)},
+        {"postgres", fieldsOf(project.postgres)},
+        {"patroni", fieldsOf(project.patroni)},
+        {"etcd", fieldsOf(project.etcd)},
+        {"backup", fieldsOf(project.backup)},
+        {"haproxy", fieldsOf(project.haproxy)},
+        {"pooler", fieldsOf(project.pooler)},
+        {"security", fieldsOf(project.security)},
+        {"monitoring", fieldsOf(project.monitoring)},
+        {"accepted_warnings", &project.acceptedWarnings},
+    };
+}
+
+} // namespace howdah
