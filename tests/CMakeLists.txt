@@ -51,6 +51,8 @@ howdah_unit_tests(run LIBS howdah_run howdah_test_support LABELS threads)
 # The program as a whole, beside which these tests lie.
 howdah_unit_tests(howdahctl LIBS howdah_remote howdah_test_support LABELS loopback)
 add_dependencies(unit_howdahctl howdahctl)
+add_test(NAME unit_schema COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/unit/howdahctl/schema_test.py")
+set_tests_properties(unit_schema PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "HOWDAHCTL=$<TARGET_FILE:howdahctl>")
 add_test(NAME unit_member_programs COMMAND python3 -B -m unittest discover -b -s "${CMAKE_CURRENT_SOURCE_DIR}/unit/plan/member_check" -p *_test.py)
 set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/core/plan/member_check/program")
 add_test(NAME unit_host_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/unit/host_programs")

@@ -16,8 +16,8 @@ std::vector<GuideGroup> guideGroups()
 {
     return {
         {"Set up and deploy",
-         {"new prod.howdah", "ping prod.howdah", "check prod.howdah", "check prod.howdah --offline", "plan prod.howdah",
-          "plan prod.howdah --diff", "deploy prod.howdah", "deploy prod.howdah --yes --no-input",
+         {"new prod.howdah", "schema", "ping prod.howdah", "check prod.howdah", "check prod.howdah --offline",
+          "plan prod.howdah", "plan prod.howdah --diff", "deploy prod.howdah", "deploy prod.howdah --yes --no-input",
           "connect prod.howdah --for jdbc --ca ca.pem", "connect prod.howdah --direct",
           "pull prod.howdah --with-secrets", "pull prod.howdah --from pg1.example.net --with-secrets"}},
         {"Monitor",

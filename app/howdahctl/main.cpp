@@ -18,11 +18,13 @@
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
 
+#include "core/project/file/project_schema.h"
 #include "core/project/near_words.h"
 #include "core/secrets/memory_dump.h"
 
 #include <CLI/CLI.hpp>
 #include <QCoreApplication>
+#include <QJsonDocument>
 
 using namespace howdah::ctl;
 
@@ -287,6 +289,10 @@ int main(int argc, char **argv)
     arguments.text(create, "--failover-preset", preset, "Failover timing (default: normal; none: Patroni's defaults)")
         ->check(CLI::IsMember({"fast", "normal", "patient", "none"}));
     create->callback([&] { code = runNew(newFile, preset); });
+
+    app.add_subcommand("schema", "Print the JSON Schema of project files, for editors and validators")->callback([] {
+        print(QString::fromUtf8(QJsonDocument(howdah::projectSchema()).toJson()).trimmed());
+    });
 
     addCommandGuide(app);
     if (howdah::usage::answers(usageOf(app), namesInProject))

@@ -32,6 +32,7 @@ cp -a %{_topdir}/root/. %{buildroot}
 /usr/lib64/howdahctl
 /usr/share/bash-completion/completions/howdahctl
 /usr/share/fish/vendor_completions.d/howdahctl.fish
+/usr/share/howdahctl
 /usr/share/zsh/site-functions/_howdahctl
 %doc /usr/share/man/man1/howdahctl.1.gz
 %license /usr/share/licenses/howdahctl
