@@ -2,6 +2,7 @@
 
 #include "app/howdahctl/arguments.h"
 
+#include "core/base/home_path.h"
 #include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 
@@ -41,8 +42,7 @@ usage::Argument argumentOf(const CLI::Option &option)
 QString fileOf(QString word)
 {
     static const QRegularExpression quotes(QStringLiteral(R"(["']|\\(?=.))"));
-    word.remove(quotes);
-    return word.startsWith(QLatin1String("~/")) ? QDir::homePath() + word.mid(1) : word;
+    return expandHome(word.remove(quotes));
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "core/import/aws_profiles.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/import/import_text.h"
 
@@ -80,8 +81,7 @@ QString awsProfileFault(const AwsSettings &settings)
 
 QString awsFilePath(const char *variable, const char *standard)
 {
-    const QString path = qEnvironmentVariable(variable, QLatin1String(standard));
-    return path.startsWith(QLatin1String("~/")) ? QDir::homePath() + path.mid(1) : path;
+    return expandHome(qEnvironmentVariable(variable, QLatin1String(standard)));
 }
 
 /// A missing file is empty.

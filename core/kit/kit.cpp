@@ -4,6 +4,7 @@
 #include "core/base/whole_file.h"
 #include "core/kit/kit_text.h"
 #include "core/project/file/project_file.h"
+#include "core/project/local_files.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/secrets_json.h"
@@ -20,13 +21,6 @@ namespace {
 
 constexpr int kitFormat = 1;
 constexpr auto sourceCaName = "source-ca.pem";
-
-QString *caSettingOf(RepositorySettings &repository)
-{
-    if (repository.type == RepositoryType::Azure)
-        return &repository.azure.caFile;
-    return repository.type == RepositoryType::S3 ? &repository.s3.caFile : nullptr;
-}
 
 Result<QByteArray> readProjectFileForKit(const QString &path)
 {
@@ -48,15 +42,11 @@ tl::unexpected<Error> invalidKitContent(const QString &where)
 
 QMap<QString, QString *> kitFileSettings(Project &project)
 {
-    const bool hasCustomPackages = project.packages.source == PackageSource::Custom;
-    QMap<QString, QString *> settings{
-        {QStringLiteral("repo1-ca.pem"), caSettingOf(project.backup)},
-        {QStringLiteral("repo2-ca.pem"), caSettingOf(project.backup.second)},
-        {QLatin1String(sourceCaName), caSettingOf(project.backup.source.repository)},
-        {QStringLiteral("cluster-ca.pem"), project.security.tls ? &project.security.caFile : nullptr},
-        {QStringLiteral("receiver-ca.pem"), project.monitoring.prometheus ? &project.monitoring.caFile : nullptr},
-        {QStringLiteral("package-signing-key"), hasCustomPackages ? &project.packages.repository.keyFile : nullptr}};
-    settings.removeIf([](const auto &setting) { return setting.value() == nullptr || setting.value()->isEmpty(); });
+    QMap<QString, QString *> settings;
+    for (const LocalFile &file : localFilesOf(project)) {
+        if (!file.kitName.isEmpty() && !file.path->isEmpty())
+            settings.insert(file.kitName, file.path);
+    }
     return settings;
 }
 

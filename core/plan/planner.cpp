@@ -1,7 +1,6 @@
 #include "core/plan/planner.h"
 
 #include "core/base/home_path.h"
-#include "core/base/whole_file.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/plan/member_check/member_check_recipe.h"
@@ -32,29 +31,17 @@
 #include "core/plan/restore/verified_restore.h"
 #include "core/plan/upgrade_state.h"
 #include "core/project/layout/disk_layout.h"
+#include "core/project/local_files.h"
 #include "core/project/tls_names.h"
 #include "core/record/local_origin.h"
 #include "core/resource/firewall_access.h"
 
 #include <QDir>
-#include <QFile>
-
 #include <algorithm>
 
 namespace howdah {
 
 namespace {
-
-Result<QByteArray> readNamed(const QString &fileName, const char *field)
-{
-    QFile file(expandHome(fileName));
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(
-            ErrorKind::Io,
-            PlanText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
-            PlanText::tr("correct the path in %1, or put the file at that path").arg(QLatin1String(field)));
-    return readWholeFile(file);
-}
 
 /// Replicas are copies of the leader's files, so all members run one major version.
 void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
@@ -138,22 +125,23 @@ Result<PlanInputs> readPlanInputs(const Project &project, Secrets secrets)
         if (caFileOf(repository).isEmpty())
             continue;
         const QString key = repository.key(repository.type == RepositoryType::S3 ? "s3.ca_file" : "azure.ca_file");
-        Result<QByteArray> text = readNamed(caFileOf(repository), qPrintable(key));
+        Result<QByteArray> text = readLocalFile(caFileOf(repository), key);
         if (!text)
             return fail(text.error());
         (repository.number == 2 ? inputs.secondBackupCa : inputs.backupCa) = *text;
     }
     // Only the first deployment of a clone needs it, and refuses to go without.
     if (const QString ca = caFileOf(project.backup.source.repository); !ca.isEmpty())
-        inputs.sourceCa = readNamed(ca, "backup.source").value_or(QByteArray());
+        inputs.sourceCa = readLocalFile(ca, QStringLiteral("backup.source")).value_or(QByteArray());
     if (project.monitoring.prometheus && !project.monitoring.caFile.isEmpty()) {
-        Result<QByteArray> text = readNamed(project.monitoring.caFile, "monitoring.ca_file");
+        Result<QByteArray> text = readLocalFile(project.monitoring.caFile, QStringLiteral("monitoring.ca_file"));
         if (!text)
             return fail(text.error());
         inputs.receiverCa = *text;
     }
     if (project.packages.source == PackageSource::Custom && !project.packages.repository.keyFile.isEmpty()) {
-        Result<QByteArray> text = readNamed(project.packages.repository.keyFile, "packages.repository.key_file");
+        Result<QByteArray> text =
+            readLocalFile(project.packages.repository.keyFile, QStringLiteral("packages.repository.key_file"));
         if (!text)
             return fail(text.error());
         inputs.repositoryKey = *text;

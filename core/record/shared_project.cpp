@@ -5,23 +5,6 @@
 
 namespace howdah {
 
-std::vector<LocalFile> localFilesOf(Project &project)
-{
-    std::vector<LocalFile> files{{QStringLiteral("packages.repository.key_file"), &project.packages.repository.keyFile},
-                                 {QStringLiteral("packages.folder"), &project.packages.folder},
-                                 {QStringLiteral("security.ca_file"), &project.security.caFile},
-                                 {QStringLiteral("security.ca_key_file"), &project.security.caKeyFile},
-                                 {QStringLiteral("monitoring.ca_file"), &project.monitoring.caFile}};
-    const auto addRepository = [&](const QString &prefix, RepositorySettings &repository) {
-        files.push_back({prefix + QStringLiteral(".s3.ca_file"), &repository.s3.caFile});
-        files.push_back({prefix + QStringLiteral(".azure.ca_file"), &repository.azure.caFile});
-    };
-    addRepository(QStringLiteral("backup"), project.backup);
-    addRepository(QStringLiteral("backup.second"), project.backup.second);
-    addRepository(QStringLiteral("backup.source"), project.backup.source.repository);
-    return files;
-}
-
 bool isPlaceholder(const QString &path)
 {
     static const QRegularExpression placeholder(QStringLiteral(R"(\Alocal file( [0-9a-f]{12})?\z)"));

@@ -1,17 +1,8 @@
 #pragma once
 
-#include "core/project/project.h"
+#include "core/project/local_files.h"
 
 namespace howdah {
-
-/// A setting of the project that names a file or folder on this computer.
-struct LocalFile {
-    QString key;             ///< "backup.s3.ca_file"
-    QString *path = nullptr; ///< in the project
-};
-
-/// All such settings, also those that are empty.
-[[nodiscard]] std::vector<LocalFile> localFilesOf(Project &project);
 
 /// LocalFile::key → content, of the files that a deployment copies to the hosts.
 using FileContents = QMap<QString, QByteArray>;

@@ -1,9 +1,8 @@
 #include "core/tls/cluster_certificates.h"
 
-#include "core/base/home_path.h"
-#include "core/base/whole_file.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/local_files.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/unknown_secrets.h"
@@ -11,24 +10,11 @@
 #include "core/tls/tls_text.h"
 
 #include <QDir>
-#include <QFile>
-
 #include <algorithm>
 
 namespace howdah {
 
 namespace {
-
-Result<QByteArray> readNamed(const QString &fileName, const char *field)
-{
-    QFile file(expandHome(fileName));
-    if (!file.open(QIODevice::ReadOnly))
-        return fail(
-            ErrorKind::Io,
-            TlsText::tr("could not read file %1 (%2): %3").arg(fileName, QLatin1String(field), file.errorString()),
-            TlsText::tr("correct the path in %1, or put the file at that path").arg(QLatin1String(field)));
-    return readWholeFile(file);
-}
 
 Identity kept(const Secrets &secrets, const QString &certificate, const QString &key)
 {
@@ -37,10 +23,10 @@ Identity kept(const Secrets &secrets, const QString &certificate, const QString 
 
 Result<Identity> ownAuthority(const SecuritySettings &security)
 {
-    Result<QByteArray> certificate = readNamed(security.caFile, "security.ca_file");
+    Result<QByteArray> certificate = readLocalFile(security.caFile, QStringLiteral("security.ca_file"));
     if (!certificate)
         return fail(certificate.error());
-    Result<QByteArray> key = readNamed(security.caKeyFile, "security.ca_key_file");
+    Result<QByteArray> key = readLocalFile(security.caKeyFile, QStringLiteral("security.ca_key_file"));
     if (!key)
         return fail(key.error());
     return Identity{*certificate, Secret(*key)};

@@ -1,5 +1,7 @@
 #include "ui/start/path_field.h"
 
+#include "core/base/home_path.h"
+
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
@@ -29,8 +31,7 @@ PathField::PathField(const QString &name, const QString &filter, QWidget *parent
 
 QString PathField::path() const
 {
-    const QString text = field_->text().trimmed();
-    return text.startsWith(QLatin1String("~/")) ? QDir::homePath() + text.mid(1) : text;
+    return expandHome(field_->text().trimmed());
 }
 
 QStringList PathField::paths() const
@@ -39,7 +40,7 @@ QStringList PathField::paths() const
     for (const QString &part : field_->text().split(QLatin1Char(';'))) {
         const QString text = part.trimmed();
         if (!text.isEmpty())
-            paths << (text.startsWith(QLatin1String("~/")) ? QDir::homePath() + text.mid(1) : text);
+            paths << expandHome(text);
     }
     return paths;
 }

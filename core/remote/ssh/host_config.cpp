@@ -1,5 +1,6 @@
 #include "core/remote/ssh/host_config.h"
 
+#include "core/base/home_path.h"
 #include "core/base/whole_file.h"
 #include "core/remote/remote_text.h"
 #include "core/remote/ssh/child_process.h"
@@ -30,9 +31,9 @@ void take(const QString &line, HostConfig &config)
     else if (key == QLatin1String("user"))
         config.endpoint.user = value;
     else if (key == QLatin1String("identityfile"))
-        config.identityFiles.append(expandedPath(value));
+        config.identityFiles.append(expandHome(value));
     else if (key == QLatin1String("identityagent") && value != QLatin1String("SSH_AUTH_SOCK"))
-        config.identityAgent = value == QLatin1String("none") ? value : expandedPath(value);
+        config.identityAgent = value == QLatin1String("none") ? value : expandHome(value);
     else if (key == QLatin1String("proxyjump") && value != QLatin1String("none"))
         config.jumpHost = value;
     else if (key == QLatin1String("proxycommand") && value != QLatin1String("none"))
@@ -150,11 +151,6 @@ bool meansMoreToAShell(const QString &address)
 
 } // namespace
 
-QString expandedPath(const QString &path)
-{
-    return path.startsWith(QLatin1String("~/")) ? QDir::homePath() + path.mid(1) : path;
-}
-
 Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &options, const Patience &patience)
 {
     if (address.address.isEmpty() || address.address.startsWith(QLatin1Char('-'))
@@ -179,12 +175,12 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
     if (!address.user.isEmpty())
         config.endpoint.user = address.user;
     if (!address.keyFile.isEmpty())
-        config.identityFiles = {expandedPath(address.keyFile)};
+        config.identityFiles = {expandHome(address.keyFile)};
     if (!address.jumpHost.isEmpty()) {
         config.jumpHost = address.jumpHost;
         config.proxyCommand.clear();
     }
-    config.knownHostsFile = expandedPath(address.knownHostsFile);
+    config.knownHostsFile = expandHome(address.knownHostsFile);
     config.proxyCommand = expandedCommand(config.proxyCommand, config);
     return config;
 }

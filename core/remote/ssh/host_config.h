@@ -24,7 +24,4 @@ struct HostConfig {
 /// jump hosts is refused: a hop that cannot be had is never left out.
 Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &options, const Patience &patience);
 
-/// A leading ~/ becomes the home folder.
-[[nodiscard]] QString expandedPath(const QString &path);
-
 } // namespace howdah::ssh

@@ -1,5 +1,6 @@
 #include "core/remote/ssh/jump_host.h"
 
+#include "core/base/home_path.h"
 #include "core/remote/remote_text.h"
 #include "core/remote/ssh/host_key.h"
 #include "core/remote/ssh/tcp_connect.h"
@@ -147,7 +148,7 @@ QByteArrayList JumpHosts::argumentsFor(const HostConfig &config, const HostAddre
         arguments << "-p" << QByteArray::number(name.port);
     // The key that the project names is for its hosts, and the jump host is usually one that takes it.
     if (!address.keyFile.isEmpty())
-        arguments << "-i" << encoded(expandedPath(address.keyFile));
+        arguments << "-i" << encoded(expandHome(address.keyFile));
     if (!config.knownHostsFile.isEmpty())
         arguments << "-o"
                   << "UserKnownHostsFile=" + encoded(config.knownHostsFile);

@@ -1,13 +1,11 @@
 #include "ui/monitor/operations/plan_dialog.h"
 
 #include "ui/widgets/screen_room.h"
-#include "ui/wizard/review/item_view.h"
+#include "ui/wizard/review/dialogs/step_browser.h"
 #include "ui/wizard/review/plan_model.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
-#include <QSplitter>
-#include <QTreeView>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -46,22 +44,9 @@ PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(pare
     setWindowModality(Qt::WindowModal);
     setWindowTitle(tr("Commands"));
     resize(QSize(1100, 640).boundedTo(screenRoom(*this)));
-    auto *model = new PlanModel(this);
-    model->setGroups(groupsInRunOrder(prepared.project, plan));
-    auto *steps = new QTreeView;
-    steps->setModel(model);
-    steps->setItemDelegate(new PlanDelegate(steps));
-    steps->setHeaderHidden(true);
-    steps->setIndentation(14);
-    steps->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    steps->setAccessibleName(tr("Steps in execution order"));
-    steps->expandAll();
-    auto *commands = new ItemView;
-    commands->setNothing(plan.blocked.empty() ? tr("Select a step to see its commands.") : plan.blocked.front().what);
-    auto *splitter = new QSplitter;
-    splitter->setChildrenCollapsible(false);
-    splitter->addWidget(steps);
-    splitter->addWidget(commands);
+    auto *splitter = new StepBrowser;
+    splitter->setGroups(groupsInRunOrder(prepared.project, plan),
+                        plan.blocked.empty() ? tr("Select a step to see its commands.") : plan.blocked.front().what);
     splitter->setSizes({400, 700});
     auto *close = new QPushButton(tr("Close"));
     close->setDefault(true);
@@ -73,12 +58,6 @@ PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(pare
     layout->addLayout(footer);
 
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(steps->selectionModel(), &QItemSelectionModel::currentChanged, this,
-            [model, commands](const QModelIndex &index) {
-                const PlanItem *item = model->item(index);
-                commands->setItem(item == nullptr ? std::nullopt : std::optional(*item));
-            });
-    steps->setCurrentIndex(model->index(0, 0, model->index(0, 0)));
 }
 
 QPushButton *PlanDialog::button(std::function<Prepared()> preview)

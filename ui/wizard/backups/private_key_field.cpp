@@ -1,5 +1,6 @@
 #include "ui/wizard/backups/private_key_field.h"
 
+#include "core/base/home_path.h"
 #include "ui/widgets/forms/file_field.h"
 #include "ui/widgets/text.h"
 
@@ -40,9 +41,7 @@ PrivateKeyField::PrivateKeyField(SecretVault &vault, QString secretName, QWidget
 void PrivateKeyField::load()
 {
     constexpr qint64 largestKey = 32768;
-    QString path = file_->edit()->text().trimmed();
-    if (path.startsWith(QLatin1String("~/")))
-        path.replace(0, 1, QDir::homePath());
+    const QString path = expandHome(file_->edit()->text().trimmed());
     QFile file(path);
     const QByteArray key =
         QFileInfo(path).isFile() && file.open(QIODevice::ReadOnly) ? file.read(largestKey) : QByteArray();

@@ -27,6 +27,7 @@ StepBrowser::StepBrowser(QWidget *parent)
     steps_->setItemDelegate(new PlanDelegate(steps_));
     steps_->setHeaderHidden(true);
     steps_->setIndentation(14);
+    steps_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
     steps_->setAccessibleName(tr("Steps and commands"));
     item_->leaveKeysToAnother();
     setChildrenCollapsible(false);
@@ -48,10 +49,15 @@ void StepBrowser::setPlan(const Project &project, const Plan &plan)
     std::stable_sort(groups.begin(), groups.end(), [&](const PlanGroup &a, const PlanGroup &b) {
         return turns.indexOf(a.host) < turns.indexOf(b.host);
     });
+    setGroups(std::move(groups));
+}
+
+void StepBrowser::setGroups(std::vector<PlanGroup> groups, const QString &placeholder)
+{
     plan_->setGroups(std::move(groups));
+    if (!placeholder.isEmpty())
+        item_->setNothing(placeholder);
     item_->setItem(std::nullopt);
-    if (turns.isEmpty())
-        return;
     steps_->expandAll();
     steps_->setCurrentIndex(plan_->index(0, 0, plan_->index(0, 0)));
 }

@@ -11,6 +11,7 @@ namespace howdah::ui {
 
 class ItemView;
 class PlanModel;
+struct PlanGroup;
 
 /// Every file and command of a plan, host by host in the order in which the hosts start.
 class StepBrowser final : public QSplitter {
@@ -20,6 +21,8 @@ public:
     explicit StepBrowser(QWidget *parent = nullptr);
 
     void setPlan(const Project &project, const Plan &plan);
+    /// In another order. `placeholder` is shown while no step is selected.
+    void setGroups(std::vector<PlanGroup> groups, const QString &placeholder = {});
 
 private:
     PlanModel *plan_;
