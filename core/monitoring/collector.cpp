@@ -1,9 +1,9 @@
 #include "core/monitoring/collector.h"
 
-#include "core/monitoring/monitoring_names.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/layout/restore_test_names.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/project/repositories.h"
 #include "core/remote/command.h"
 #include "core/render/text_template.h"

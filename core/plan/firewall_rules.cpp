@@ -1,11 +1,10 @@
 #include "core/plan/firewall_rules.h"
 
 #include "core/facts/host/firewall_parser.h"
-#include "core/plan/needed_ports.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
-#include "core/project/availability/pooler.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/network_address.h"
+#include "core/project/services.h"
 #include "core/resource/firewall_access.h"
 
 #include <QRegularExpression>
@@ -30,37 +29,20 @@ bool isSeenFromOutside(const QString &bind)
     return address ? !address->isLoopback() : bind != QLatin1String("localhost");
 }
 
-bool isForClients(const NeededPort &port, const Project &project)
+bool isForClients(const ServicePort &port, const Project &project)
 {
-    return servicePort(port.user).forClients
+    return port.from.contains(PortSource::Clients)
            && (port.user != PortUser::HaproxyStats || isSeenFromOutside(project.haproxy.statsBind));
 }
 
-/// The proof of service goes from a member through the load balancer.
-std::set<Role> rolesThatConnect(const NeededPort &port)
+std::set<int> portsAdmitting(PortSource source, const Project &project, const Host &host)
 {
-    return port.user == PortUser::HaproxyPrimary || port.user == PortUser::HaproxyReplicas
-               ? std::set<Role>{Role::Postgres}
-               : port.from;
-}
-
-/// The pooler's ports have the same sources as HAProxy's.
-std::set<int> withPoolerPorts(const NeededPort &port, const Project &project)
-{
-    if (port.user == PortUser::HaproxyPrimary && hasPooler(project))
-        return {port.port, project.pooler.primaryPort, project.pooler.replicaPort};
-    return {port.port};
-}
-
-std::vector<FirewallRule> scraperAccess(const Project &project, const Host &host, const ClusterFacts &facts)
-{
-    std::set<int> ports = scrapedPorts(project, host);
-    if (host.has(Role::Postgres))
-        ports.insert(project.patroni.restPort);
-    std::vector<FirewallRule> rules;
-    for (const QString &source : scraperSources(project, host, facts))
-        rules.push_back({source, ports});
-    return rules;
+    std::set<int> numbers;
+    for (const ServicePort *port : portsOn(project, host)) {
+        if (port->from.contains(source))
+            numbers.insert(port->number.read(project));
+    }
+    return numbers;
 }
 
 } // namespace
@@ -103,28 +85,25 @@ QStringList scraperSources(const Project &project, const Host &host, const Clust
 std::vector<FirewallRule> neededAccess(const Project &project, const Host &host, const ClusterFacts &facts)
 {
     const QStringList own = sourcesOf(host, facts);
-    std::vector<FirewallRule> rules = scraperAccess(project, host, facts);
+    std::vector<FirewallRule> rules;
+    for (const QString &source : scraperSources(project, host, facts))
+        rules.push_back({source, portsAdmitting(PortSource::Scrapers, project, host)});
     for (const InterfaceAddress &peer : vrrpPeers(project, host, facts)) {
-        // A load balancer gives up the virtual IP address only after it has seen that another one can serve.
-        rules.push_back({peer.address, {vrrpTraffic, project.haproxy.primaryPort}});
-        if (hasPooler(project))
-            rules.back().ports.insert(project.pooler.primaryPort);
+        rules.push_back({peer.address, portsAdmitting(PortSource::VirtualIpPeers, project, host)});
+        rules.back().ports.insert(vrrpTraffic);
     }
-    for (const NeededPort &port : neededPorts(project, host, facts.value(host.name))) {
-        const std::set<Role> roles = rolesThatConnect(port);
+    for (const ServicePort *port : portsOn(project, host)) {
+        const int number = port->number.read(project);
         for (const Host &other : project.hosts) {
-            const bool connects = std::any_of(roles.begin(), roles.end(), [&](Role role) { return other.has(role); });
-            if (other.name == host.name || !connects)
-                continue;
-            for (const QString &source : sourcesOf(other, facts)) {
+            for (const QString &source : admitsRoleOf(*port, other) ? sourcesOf(other, facts) : QStringList()) {
                 if (!own.contains(source))
-                    rules.push_back({source, withPoolerPorts(port, project)});
+                    rules.push_back({source, {number}});
             }
         }
         for (const QString &text : project.postgres.clientNetworks) {
             const std::optional<IpNetwork> network = parseIpNetwork(text);
-            if (network && isForClients(port, project))
-                rules.push_back({sourceText(*network), withPoolerPorts(port, project)});
+            if (network && isForClients(*port, project))
+                rules.push_back({sourceText(*network), {number}});
         }
     }
     return mergedBySource(rules);

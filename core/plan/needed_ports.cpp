@@ -1,5 +1,7 @@
 #include "core/plan/needed_ports.h"
 
+#include "core/project/monitoring/monitoring.h"
+
 namespace howdah {
 
 namespace {
@@ -27,12 +29,17 @@ bool isWildcard(const QString &address)
 std::vector<NeededPort> neededPorts(const Project &project, const Host &host, const HostFacts &facts)
 {
     std::vector<NeededPort> ports;
-    for (const Role role : host.roles) {
-        for (const ServicePort &port : serviceOf(role).ports)
-            ports.push_back(
-                {port.user, port.number.read(project), listenAddresses(port.user, project, host, facts), port.from});
-    }
+    for (const ServicePort *port : portsOn(project, host))
+        ports.push_back({port->user, port->number.read(project), listenAddresses(port->user, project, host, facts)});
     return ports;
+}
+
+bool isProbedFrom(const NeededPort &port, const Project &project, const Host &host)
+{
+    const ServicePort &known = servicePort(port.user);
+    return known.isProbed
+           && (admitsRoleOf(known, host)
+               || (known.from.contains(PortSource::Scrapers) && isMonitorHost(project, host)));
 }
 
 } // namespace howdah

@@ -3,7 +3,6 @@
 #include "core/facts/facts.h"
 #include "core/project/services.h"
 
-#include <set>
 #include <vector>
 
 namespace howdah {
@@ -12,12 +11,14 @@ namespace howdah {
 struct NeededPort {
     PortUser user = PortUser::Postgres;
     int port = 0;
-    QStringList bound;   ///< where the service will listen; empty = at every address
-    std::set<Role> from; ///< whose hosts must reach it; empty = it need only be free
+    QStringList bound{}; ///< where the service will listen; empty = at every address
 };
 
-/// Every port of the host's roles.
+/// Every port of the host's services.
 [[nodiscard]] std::vector<NeededPort> neededPorts(const Project &project, const Host &host, const HostFacts &facts);
+
+/// Whether preflight tests the connection from this host.
+[[nodiscard]] bool isProbedFrom(const NeededPort &port, const Project &project, const Host &host);
 
 /// Does who listens there listen at every address?
 [[nodiscard]] bool isWildcard(const QString &address);

@@ -22,6 +22,7 @@
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/stale_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/plan/recipes/unusable_secrets.h"
@@ -190,6 +191,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.files = platforms.files + QStringList{QStringLiteral("/etc/fstab")};
     request.directories = platforms.directories;
     askForOtherUpdaters(request);
+    askForServices(project, host, request);
     request.users = {QStringLiteral("postgres"), QStringLiteral("etcd"), QStringLiteral("haproxy")};
     askForMetrics(project, host, request);
     askForPooler(project, host, request);
@@ -208,7 +210,6 @@ FactRequest factRequest(const Project &project, const Host &host)
         const QString parent = etcdDataParent(project);
         const QString data = paths.etcdData(parent);
         request.directories << parent << data << data + QLatin1String(ClusterPaths::etcdLog);
-        request.files << ClusterPaths::etcdUnitFile(project);
         request.etcdClientPort = project.etcd.clientPort;
         request.scope = project.cluster;
     }
@@ -228,8 +229,7 @@ FactRequest factRequest(const Project &project, const Host &host)
             request.directories << paths.pgpass(home);
         }
         request.directories << project.disks.mountPoints << QLatin1String(ClusterPaths::watchdog);
-        request.files << paths.patroniConfig() << ClusterPaths::unitFile(paths.patroniUnit())
-                      << QLatin1String(ClusterPaths::copyLeader) << QLatin1String(ClusterPaths::pc);
+        request.files << QLatin1String(ClusterPaths::copyLeader) << QLatin1String(ClusterPaths::pc);
         request.files << recordFile(project.cluster) << upgradeStateFile(project.cluster);
         request.units << paths.patroniUnit();
         request.restPort = project.patroni.restPort;

@@ -2,30 +2,11 @@
 
 #include "core/base/result.h"
 #include "core/facts/facts.h"
-#include "core/project/project.h"
+#include "core/project/services.h"
 
 #include <vector>
 
 namespace howdah {
-
-/// The components whose packages are named differently by each family and vendor.
-enum class Component {
-    Postgresql,
-    Patroni,
-    Etcd,
-    PgBackRest,
-    Haproxy,
-    TimeSync,
-    Xfs,
-    Ext4,
-    NodeExporter,
-    Prometheus,
-    Alertmanager,
-    Nftables,
-    PgBouncer,
-    PostgresClient,
-    Keepalived
-};
 
 /// The programs of the monitoring packages, as absolute paths.
 struct MonitoringPrograms {
@@ -90,6 +71,10 @@ struct Platform {
     QString oldPgbouncer;     ///< version that the system itself offers, if the pooler cannot use it
 
     [[nodiscard]] QStringList packagesOf(Component component) const { return packages.value(component); }
+    [[nodiscard]] QStringList packagesOf(const ClusterService &service) const
+    {
+        return service.package ? packagesOf(*service.package) : QStringList();
+    }
     [[nodiscard]] QString packageOfExtension(const QString &extension) const; ///< "" = part of the server or of contrib
     [[nodiscard]] QString packageOfLocale(const QString &locale) const;
 };

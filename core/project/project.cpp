@@ -1,7 +1,6 @@
 #include "core/project/project.h"
 
 #include "core/project/layout/restore_test_names.h"
-#include "core/project/services.h"
 
 #include <QUuid>
 
@@ -90,14 +89,14 @@ Project newProject()
 
 QString name(Role role)
 {
-    return QLatin1String(serviceOf(role).roleName);
+    return QLatin1String(role == Role::Postgres ? "postgres" : role == Role::Etcd ? "etcd" : "haproxy");
 }
 
 std::optional<Role> roleFromName(const QString &name)
 {
-    for (const ClusterService &service : clusterServices()) {
-        if (name == QLatin1String(service.roleName))
-            return service.role;
+    for (const Role role : {Role::Postgres, Role::Etcd, Role::Haproxy}) {
+        if (name == howdah::name(role))
+            return role;
     }
     return std::nullopt;
 }

@@ -1,85 +1,26 @@
 #include "core/project/services.h"
 
+#include "core/project/monitoring/monitoring.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
 
 namespace howdah {
 
-const std::vector<ClusterService> &clusterServices()
+std::vector<const ClusterService *> servicesOn(const Project &project, const Host &host)
 {
-    static const std::vector<ClusterService> services{
-        {.role = Role::Postgres,
-         .roleName = "postgres",
-         .name = "patroni",
-         .unit = [](const Project &p) { return p.patroniUnit(); },
-         .startsAsRoot = false,
-         .ports = {{PortUser::Postgres,
-                    "PostgreSQL",
-                    "postgres.port",
-                    PortSetting([](auto &p) -> auto & { return p.postgres.port; }),
-                    "postgres|postmaster",
-                    {Role::Postgres, Role::Haproxy},
-                    true},
-                   {PortUser::PatroniRest,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "Patroni REST API"),
-                    "patroni.rest_port",
-                    PortSetting([](auto &p) -> auto & { return p.patroni.restPort; }),
-                    "patroni|python.*",
-                    {Role::Postgres, Role::Haproxy},
-                    false}}},
-        {.role = Role::Etcd,
-         .roleName = "etcd",
-         .name = "etcd",
-         .unit = [](const Project &p) { return p.etcdUnit(); },
-         .startsAsRoot = false,
-         .ports = {{PortUser::EtcdClients,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "etcd client"),
-                    "etcd.client_port",
-                    PortSetting([](auto &p) -> auto & { return p.etcd.clientPort; }),
-                    "etcd",
-                    {Role::Postgres},
-                    false},
-                   {PortUser::EtcdPeers,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "etcd peer"),
-                    "etcd.peer_port",
-                    PortSetting([](auto &p) -> auto & { return p.etcd.peerPort; }),
-                    "etcd",
-                    {Role::Etcd},
-                    false}}},
-        {.role = Role::Haproxy,
-         .roleName = "haproxy",
-         .name = "haproxy",
-         .unit = [](const Project &) { return QStringLiteral("haproxy.service"); },
-         .startsAsRoot = true,
-         .ports = {{PortUser::HaproxyPrimary,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "HAProxy, leader"),
-                    "haproxy.primary_port",
-                    PortSetting([](auto &p) -> auto & { return p.haproxy.primaryPort; }),
-                    "haproxy",
-                    {},
-                    true},
-                   {PortUser::HaproxyReplicas,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "HAProxy, replicas"),
-                    "haproxy.replica_port",
-                    PortSetting([](auto &p) -> auto & { return p.haproxy.replicaPort; }),
-                    "haproxy",
-                    {},
-                    true},
-                   {PortUser::HaproxyStats,
-                    QT_TRANSLATE_NOOP("howdah::Plan", "HAProxy statistics"),
-                    "haproxy.stats_port",
-                    PortSetting([](auto &p) -> auto & { return p.haproxy.statsPort; }),
-                    "haproxy",
-                    {},
-                    true}}},
-    };
+    std::vector<const ClusterService *> services;
+    for (const ClusterService &service : clusterServices()) {
+        if (service.runsOn(project, host))
+            services.push_back(&service);
+    }
     return services;
 }
 
-const ClusterService &serviceOf(Role role)
+const ClusterService &clusterService(ServiceId id)
 {
-    return *std::ranges::find(clusterServices(), role, &ClusterService::role);
+    return *std::ranges::find(clusterServices(), id, &ClusterService::id);
 }
 
 const ClusterService *findService(const QString &name)
@@ -91,28 +32,50 @@ const ClusterService *findService(const QString &name)
     return nullptr;
 }
 
-const std::vector<ServicePort> &servicePorts()
+QString titleOf(const ClusterService &service)
 {
-    static const std::vector<ServicePort> ports = [] {
-        std::vector<ServicePort> all;
-        for (const ClusterService &service : clusterServices())
-            all.insert(all.end(), service.ports.begin(), service.ports.end());
-        return all;
-    }();
+    return QCoreApplication::translate("howdah::Plan", service.title);
+}
+
+std::vector<const ServicePort *> servicePorts()
+{
+    std::vector<const ServicePort *> ports;
+    for (const ClusterService &service : clusterServices()) {
+        for (const ServicePort &port : service.ports)
+            ports.push_back(&port);
+    }
+    return ports;
+}
+
+std::vector<const ServicePort *> portsOn(const Project &project, const Host &host)
+{
+    std::vector<const ServicePort *> ports;
+    for (const ClusterService *service : servicesOn(project, host)) {
+        for (const ServicePort &port : service->ports) {
+            if (!port.isForMonitoring() || exportsMetrics(project))
+                ports.push_back(&port);
+        }
+    }
     return ports;
 }
 
 const ServicePort &servicePort(PortUser user)
 {
-    return *std::ranges::find(servicePorts(), user, &ServicePort::user);
+    return *std::ranges::find(serviceWithPort(user).ports, user, &ServicePort::user);
 }
 
-Role roleOf(PortUser user)
+const ClusterService &serviceWithPort(PortUser user)
 {
-    const auto hasPort = [&](const ClusterService &service) {
+    return *std::ranges::find_if(clusterServices(), [&](const ClusterService &service) {
         return std::ranges::count(service.ports, user, &ServicePort::user) > 0;
-    };
-    return std::ranges::find_if(clusterServices(), hasPort)->role;
+    });
+}
+
+bool admitsRoleOf(const ServicePort &port, const Host &host)
+{
+    return (port.from.contains(PortSource::Members) && host.has(Role::Postgres))
+           || (port.from.contains(PortSource::EtcdHosts) && host.has(Role::Etcd))
+           || (port.from.contains(PortSource::Balancers) && host.has(Role::Haproxy));
 }
 
 QString name(PortUser user)

@@ -11,8 +11,6 @@
 #include "core/cluster/journal/journal_line.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/postgres/lsn.h"
-#include "core/project/availability/pooler.h"
-#include "core/project/availability/virtual_ip.h"
 #include "core/project/services.h"
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
@@ -164,14 +162,9 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
         session->connect()(addressOf(session->project(), *wanted, common.knownHostsFile), session->stop());
     if (!transport)
         return report(transport.error());
-    const Project &project = session->project();
-    QStringList argv{QStringLiteral("journalctl"), QStringLiteral("-u")};
-    if (const ClusterService *service = findService(source))
-        argv << service->unit(project);
-    else if (source == QLatin1String("keepalived"))
-        argv << keepalivedUnit(project);
-    else
-        argv << primaryPooler(project).unit << QStringLiteral("-u") << replicaPooler(project).unit;
+    QStringList argv{QStringLiteral("journalctl")};
+    for (const QString &unit : findService(source)->units(session->project()))
+        argv << QStringLiteral("-u") << unit;
     argv << QStringLiteral("-n") << QString::number(lines) << QStringLiteral("--no-pager") << QStringLiteral("-o")
          << QStringLiteral("short-iso");
     if (follow)

@@ -216,11 +216,11 @@ void OperationCommands::addServices()
         CLI::App *order = starts ? add("start", "Start a service on a host")
                                  : add("stop", "Stop a service on a host until you start it or the host reboots");
         arguments_.text(order, "host", given_.member, "Host name", hostKind)->required();
-        arguments_.text(order, "service", given_.source, "patroni (includes PostgreSQL), etcd or haproxy")
+        arguments_.text(order, "service", given_.source, "Service; patroni includes PostgreSQL")
             ->required()
             ->check(CLI::IsMember(serviceNames()));
         agreeing(order);
-        order->callback([this, starts] { run(ServiceOrder{given_.member, findService(given_.source)->role, starts}); });
+        order->callback([this, starts] { run(ServiceOrder{given_.member, findService(given_.source)->id, starts}); });
     }
 }
 
@@ -239,12 +239,7 @@ void OperationCommands::addRecords()
     CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");
     arguments_.common(logs, common_);
     arguments_.text(logs, "host", given_.member, "Host name", hostKind)->required();
-    std::vector<std::string> logged = serviceNames();
-    logged.insert(logged.end(), {"pgbouncer", "keepalived"});
-    arguments_
-        .text(logs, "--of", given_.source,
-              "Service: patroni, etcd, haproxy, pgbouncer or keepalived (default: patroni)")
-        ->check(CLI::IsMember(logged));
+    arguments_.text(logs, "--of", given_.source, "Service (default: patroni)")->check(CLI::IsMember(serviceNames()));
     logs->add_option("-n,--lines", given_.lines, "Number of most recent lines to show (default: 200)")
         ->check(CLI::Range(1, 100000));
     logs->add_flag("-f,--follow", given_.follow, "Follow the log until Ctrl-C");

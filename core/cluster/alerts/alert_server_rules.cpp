@@ -1,7 +1,5 @@
 #include "core/cluster/alerts/alert_rules.h"
-#include "core/cluster/journal/journal_line.h"
 
-#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/other_servers.h"
 
 #include <algorithm>
@@ -41,9 +39,9 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
 void addBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
 {
     const QStringList off{QStringLiteral("disabled"), QStringLiteral("masked"), QStringLiteral("masked-runtime")};
-    QStringList units = clusterUnits(project, host);
-    if (units.removeOne(packagedHaproxy().unit))
-        units << haproxyInstance(project.cluster, facts).unit;
+    QStringList units;
+    for (const ClusterService *service : servicesOn(project, host))
+        units << unitsOn(*service, project, facts);
     for (const QString &name : std::as_const(units)) {
         const UnitFact unit = facts.unit(name);
         if (unit.active != QLatin1String("active") || !off.contains(unit.enabled))

@@ -19,7 +19,7 @@ QString watchdogRemedy(const ClusterStatus &status)
     return AlertText::tr(
                "Deploy again to prepare the watchdog. If this alert remains, restart %1 on the member. To run "
                "without a watchdog, set patroni.watchdog to automatic and deploy.")
-        .arg(status.units.value(Role::Postgres));
+        .arg(status.patroniUnit);
 }
 
 void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found)

@@ -1,8 +1,6 @@
 #include "core/cluster/journal/journal_line.h"
 
 #include "core/facts/host/haproxy_instance.h"
-#include "core/project/availability/pooler.h"
-#include "core/project/availability/virtual_ip.h"
 #include "core/project/services.h"
 #include "core/tools/host_script.h"
 
@@ -36,12 +34,8 @@ QString journalField(const QJsonValue &value)
 QStringList clusterUnits(const Project &project, const Host &host)
 {
     QStringList units;
-    for (const Role role : host.roles)
-        units << serviceOf(role).unit(project);
-    if (host.has(Role::Haproxy) && hasPooler(project))
-        units << primaryPooler(project).unit << replicaPooler(project).unit;
-    if (host.has(Role::Haproxy) && hasVirtualIp(project))
-        units << keepalivedUnit(project);
+    for (const ClusterService *service : servicesOn(project, host))
+        units << service->units(project);
     return units;
 }
 

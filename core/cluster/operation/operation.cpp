@@ -72,7 +72,8 @@ bool isSettled(const Operation &operation, const ClusterStatus &before, const Cl
             },
             // A paused cluster's PostgreSQL goes on without its Patroni, and is told of as running.
             [&](const ServiceOrder &one) {
-                return isServing(one, now) == one.start || (!one.start && one.role == Role::Postgres && now.paused);
+                return isServing(one, now) == one.start
+                       || (!one.start && one.service == ServiceId::Patroni && now.paused);
             },
         },
         operation);

@@ -76,8 +76,8 @@ struct ReleaseSlots {
 /// Starts a service, or stops it until it is started or the host reboots.
 struct ServiceOrder {
     QString host;
-    Role role = Role::Postgres; ///< selects the service; see serviceOf()
-    bool start = false;         ///< else stop
+    ServiceId service = ServiceId::Patroni;
+    bool start = false; ///< else stop
     bool operator==(const ServiceOrder &) const = default;
 };
 

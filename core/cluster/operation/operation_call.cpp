@@ -20,16 +20,21 @@ QString memberForFailover(const ClusterStatus &status, const QString &candidate)
 
 Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
-    QString unit = status.units.value(order.role);
-    for (const BalancerStatus &balancer : status.balancers) {
-        if (order.role == Role::Haproxy && balancer.host == order.host)
-            unit = balancer.unit;
+    QStringList units = order.service == ServiceId::Patroni ? QStringList{status.patroniUnit} : QStringList();
+    for (const ServiceStatus &service : status.services) {
+        if (service.id == order.service && service.host == order.host)
+            units = service.units;
     }
-    if (order.start && order.role == Role::Postgres)
-        return Command::script(hostScript("mount_and_start.sh"), {unit})
-            .shownAs(QStringLiteral("systemctl start ") + unit);
-    return Command::program(
-        {QStringLiteral("systemctl"), order.start ? QStringLiteral("start") : QStringLiteral("stop"), unit});
+    for (const BalancerStatus &balancer :
+         status.balancers) { // the project may describe an HAProxy that Howdah has not configured
+        if (order.service == ServiceId::Haproxy && balancer.host == order.host)
+            units = QStringList{balancer.unit};
+    }
+    if (order.start && order.service == ServiceId::Patroni)
+        return Command::script(hostScript("mount_and_start.sh"), units)
+            .shownAs(QStringLiteral("systemctl start ") + units.first());
+    return Command::program(QStringList{QStringLiteral("systemctl"), QLatin1String(order.start ? "start" : "stop")}
+                            + units);
 }
 
 constexpr std::chrono::seconds longCall{90};
@@ -95,7 +100,7 @@ OperationCall callFor(const Operation &operation, const ClusterStatus &status)
                     return OperationCall{one.member,
                                          {},
                                          copyBesideOldData(memberOf(status, one.member)->dataDirectory,
-                                                           status.units.value(Role::Postgres), lastBackupSize(status))};
+                                                           status.patroniUnit, lastBackupSize(status))};
                 QJsonObject body{{QStringLiteral("force"), true}};
                 if (one.fromLeader)
                     body.insert(QStringLiteral("from_leader"), true);
@@ -179,7 +184,7 @@ QString operationName(const Operation &operation)
             [](const ServiceOrder &one) {
                 return QStringLiteral("%1 of %2 on %3")
                     .arg(one.start ? QStringLiteral("start") : QStringLiteral("stop"),
-                         QLatin1String(serviceOf(one.role).name), one.host);
+                         QLatin1String(clusterService(one.service).name), one.host);
             },
         },
         operation);

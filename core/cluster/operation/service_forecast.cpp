@@ -1,25 +1,11 @@
 #include "core/cluster/alerts/what_if.h"
+#include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/project/services.h"
 
 namespace howdah {
 
 namespace {
-
-QString titleOf(const ServiceOrder &order)
-{
-    switch (order.role) {
-    case Role::Postgres:
-        return order.start ? Words::tr("Start Patroni and PostgreSQL on %1").arg(order.host)
-                           : Words::tr("Stop Patroni and PostgreSQL on %1").arg(order.host);
-    case Role::Etcd:
-        return order.start ? Words::tr("Start etcd on %1").arg(order.host)
-                           : Words::tr("Stop etcd on %1").arg(order.host);
-    case Role::Haproxy: break;
-    }
-    return order.start ? Words::tr("Start HAProxy on %1").arg(order.host)
-                       : Words::tr("Stop HAProxy on %1").arg(order.host);
-}
 
 const EtcdVoterStatus *voterOn(const ClusterStatus &status, const QString &host)
 {
@@ -58,6 +44,7 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
                                   "same effect, but can be canceled.")
                             .arg(next.front().member)
                       : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
+    f.effects += logicalEffectsOfSwitchover(status);
 }
 
 void stopEtcd(OperationForecast &f, const QString &host, const ClusterStatus &status)
@@ -97,38 +84,68 @@ void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus 
                                          .arg(others.join(QStringLiteral(", "))));
 }
 
+void stopOtherService(OperationForecast &f, const ServiceOrder &order, const ClusterStatus &status)
+{
+    const ClusterService &service = clusterService(order.service);
+    f.effects << QCoreApplication::translate("howdah::Plan", service.whileStopped);
+    if (std::ranges::any_of(status.services, [&](const ServiceStatus &other) {
+            return other.id == order.service && other.host != order.host && other.running > 0;
+        }))
+        return;
+    f.danger = 2;
+    f.effects << Words::tr("No other host is running %1.").arg(titleOf(service));
+}
+
+QStringList startEffects(ServiceId service)
+{
+    switch (service) {
+    case ServiceId::Patroni:
+        return {Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader.")};
+    case ServiceId::Etcd: return {Words::tr("The etcd member counts toward quorum again as soon as it has caught up.")};
+    case ServiceId::Haproxy: return {Words::tr("Clients can connect through this load balancer again.")};
+    default: return {Words::tr("The service starts with its deployed configuration.")};
+    }
+}
+
 } // namespace
 
 bool isServing(const ServiceOrder &order, const ClusterStatus &status)
 {
-    switch (order.role) {
-    case Role::Postgres: {
+    switch (order.service) {
+    case ServiceId::Patroni: {
         const MemberStatus *member = memberOf(status, order.host);
         // Where Patroni is gone, PostgreSQL may go on without it.
         return member != nullptr && (servesIn(member->state) || (!order.start && member->takesWrites));
     }
-    case Role::Etcd: {
+    case ServiceId::Etcd: {
         const EtcdVoterStatus *voter = voterOn(status, order.host);
         return voter != nullptr && voter->answers;
     }
-    case Role::Haproxy: break;
+    case ServiceId::Haproxy: {
+        const BalancerStatus *balancer = balancerOn(status, order.host);
+        return balancer != nullptr && balancer->runs;
     }
-    const BalancerStatus *balancer = balancerOn(status, order.host);
-    return balancer != nullptr && balancer->runs;
+    default:
+        return std::ranges::any_of(status.services, [&](const ServiceStatus &one) {
+            return one.id == order.service && one.host == order.host
+                   && one.running >= (order.start ? one.units.size() : 1);
+        });
+    }
 }
 
 OperationForecast forecastOf(const ServiceOrder &order, const Project &project, const ClusterStatus &status)
 {
     OperationForecast f;
     f.danger = 1;
-    f.title = titleOf(order);
+    const ClusterService &known = clusterService(order.service);
+    f.title = (order.start ? Words::tr("Start %1 on %2") : Words::tr("Stop %1 on %2")).arg(titleOf(known), order.host);
     const auto refuse = [&](const char *code, const QString &what, const QString &hint) {
         f.refused = refusal(code, what, hint);
         return f;
     };
     const Host *host = project.findHost(order.host);
-    const QLatin1String service(serviceOf(order.role).name);
-    if (host == nullptr || !host->has(order.role))
+    const QLatin1String service(known.name);
+    if (host == nullptr || !known.runsOn(project, *host))
         return refuse("unknown-member",
                       Words::tr("the project does not assign service %1 to host %2").arg(service, order.host), {});
     if (status.unreachable.contains(order.host))
@@ -138,17 +155,14 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
         return refuse("nothing-to-do", Words::tr("%1 is already running on %2").arg(service, order.host), {});
     // What hangs or cannot start is stopped all the same.
     if (order.start) {
-        f.effects << (order.role == Role::Postgres
-                          ? Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader.")
-                      : order.role == Role::Etcd
-                          ? Words::tr("The etcd member counts toward quorum again as soon as it has caught up.")
-                          : Words::tr("Clients can connect through this load balancer again."));
+        f.effects << startEffects(order.service);
         return f;
     }
-    switch (order.role) {
-    case Role::Postgres: stopPatroni(f, order.host, status); break;
-    case Role::Etcd: stopEtcd(f, order.host, status); break;
-    case Role::Haproxy: stopHaproxy(f, order.host, status); break;
+    switch (order.service) {
+    case ServiceId::Patroni: stopPatroni(f, order.host, status); break;
+    case ServiceId::Etcd: stopEtcd(f, order.host, status); break;
+    case ServiceId::Haproxy: stopHaproxy(f, order.host, status); break;
+    default: stopOtherService(f, order, status);
     }
     f.effects << Words::tr("The service stays stopped until you start it or the host reboots.");
     return f;

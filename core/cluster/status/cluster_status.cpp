@@ -8,7 +8,6 @@
 #include "core/facts/member/member_comparison.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/member_slot.h"
-#include "core/project/services.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
@@ -429,8 +428,8 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
 {
     ClusterStatus status;
     status.cluster = project.cluster;
-    for (const ClusterService &service : clusterServices())
-        status.units.insert(service.role, service.unit(project));
+    status.patroniUnit = project.patroniUnit();
+    status.services = serviceStatuses(project, facts);
     status.patroni = project.patroni;
     QJsonObject permanentSlots;
     for (const HostFacts &host : facts) {

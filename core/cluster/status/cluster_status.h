@@ -4,6 +4,7 @@
 #include "core/cluster/status/etcd_status.h"
 #include "core/cluster/status/logical_replication.h"
 #include "core/cluster/status/pending_setting.h"
+#include "core/cluster/status/service_status.h"
 #include "core/facts/facts.h"
 #include "core/facts/member/member_role.h"
 #include "core/project/project.h"
@@ -152,8 +153,8 @@ struct CertificateStatus {
 
 struct ClusterStatus {
     QString cluster;
-    QMap<Role, QString> units; ///< the systemd unit of each role's service
-    QString leader;            ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
+    QString patroniUnit;
+    QString leader; ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
     bool paused = false;
     bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it
     PatroniSettings patroni;   ///< what it runs with, or, while nobody tells, the project's
@@ -178,6 +179,7 @@ struct ClusterStatus {
     /// From before a major upgrade or its rollback. They are not in `backups`, because they cannot replace the cluster's data.
     std::vector<BackupStatus> earlierBackups{};
     LogicalReplication logical{};
+    std::vector<ServiceStatus> services{};
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

@@ -117,9 +117,7 @@ void askForMemberCheck(const Project &project, FactRequest &request)
     const MemberCheckNames names{project.cluster};
     for (const ManagedFile &file : memberProgramFiles())
         request.files << file.path;
-    request.files << names.settingsFile() << names.stateFile() << ClusterPaths::unitFile(names.unit())
-                  << UnreadSettings::markOf(names.unit());
-    request.units << names.unit();
+    request.files << names.stateFile();
 }
 
 } // namespace howdah

@@ -1,6 +1,6 @@
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/summary/summary_parts.h"
 #include "core/project/monitoring/monitoring.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/record/cluster_record.h"
 #include "core/resource/originals.h"
 

@@ -1,5 +1,5 @@
 #include "core/plan/recipes/pooler/pooler_files.h"
-#include "core/plan/recipes/pooler/pooler_removal.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/summary/summary_parts.h"
 
 namespace howdah {
@@ -22,7 +22,9 @@ QStringList lostPoolerLines(const PlanContext &context)
     for (const Host &host : project.hosts) {
         const HostFacts &facts = context.factsOf(host);
         for (const PoolerInstance &instance : poolerInstances(project)) {
-            const int present = hasPoolerUnit(project, facts) ? configuredPoolerPort(facts, instance.config) : 0;
+            const int present = isServiceInstalled(ServiceId::PgBouncer, project, facts)
+                                    ? configuredPoolerPort(facts, instance.config)
+                                    : 0;
             if (present != 0 && !runsPooler(project, host))
                 lines.add(SummaryText::tr("The pooler is removed: clients of port %1 lose access").arg(present),
                           host.name);

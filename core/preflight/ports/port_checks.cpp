@@ -15,7 +15,7 @@ bool isPlannersOwn(const NeededPort &port, const Project &project, const HostFac
 {
     if (port.user == PortUser::Postgres)
         return true;
-    if (roleOf(port.user) != Role::Etcd)
+    if (serviceWithPort(port.user).id != ServiceId::Etcd)
         return false;
     const Result<Platform> platform = platformFor(project, facts.os);
     return platform && facts.unit(platform->etcdUnit).active == QLatin1String("active")
@@ -27,8 +27,10 @@ void checkHost(const Project &project, const Host &host, const HostFacts &facts,
     QStringList free;
     QStringList ours;
     for (const NeededPort &port : neededPorts(project, host, facts)) {
-        if (!otherHaproxyOn(port, project.cluster, facts).isEmpty())
-            continue; // the planner refuses it, and suggests free ports
+        // The planner checks these, because it knows the configuration of the other clusters on the host.
+        if (servicePort(port.user).isForMonitoring() || serviceWithPort(port.user).id == ServiceId::PgBouncer
+            || !otherHaproxyOn(port, project.cluster, facts).isEmpty())
+            continue;
         switch (holderOf(port, project, facts)) {
         case PortHolder::Nobody: free << QString::number(port.port); break;
         case PortHolder::Ours: ours << QString::number(port.port); break;

@@ -2,7 +2,6 @@
 
 #include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/other_servers.h"
-#include "core/plan/context.h"
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/platform/platform.h"
 #include "core/project/file/file_marks.h"
@@ -29,16 +28,14 @@ bool holds(const FileFact &file, const QByteArray &mark)
 /// Do our files for this service lie on the host?
 bool isDeployed(PortUser user, const Project &project, const HostFacts &facts)
 {
-    const ClusterPaths paths(project.cluster);
-    switch (roleOf(user)) {
-    case Role::Postgres: return facts.file(paths.patroniConfig()).kind == FileKind::File;
-    case Role::Etcd: {
+    const ClusterService &service = serviceWithPort(user);
+    if (service.id == ServiceId::Etcd) {
         const Result<Platform> platform = platformFor(project, facts.os);
         return platform && holds(facts.file(platform->etcdEnvironmentFile), etcdMark(project.cluster));
     }
-    case Role::Haproxy: return haproxyInstance(project.cluster, facts).cluster == project.cluster;
-    }
-    return false;
+    if (service.id == ServiceId::Haproxy)
+        return haproxyInstance(project.cluster, facts).cluster == project.cluster;
+    return facts.file(service.files(project).last()).kind == FileKind::File;
 }
 
 bool isProcessOf(PortUser user, const QString &process)

@@ -1,25 +1,14 @@
 #include "core/preflight/ports/port_plan.h"
 
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/firewall_rules.h"
 #include "core/preflight/ports/port_holder.h"
 #include "core/preflight/preflight_text.h"
-#include "core/project/availability/pooler.h"
-#include "core/project/monitoring/monitoring.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/project/repositories.h"
-
-#include <algorithm>
 
 namespace howdah {
 
 namespace {
-
-bool concerns(const NeededPort &port, const Project &project, const Host &host)
-{
-    if (port.user == PortUser::PatroniRest && isMonitorHost(project, host))
-        return true;
-    return std::any_of(port.from.begin(), port.from.end(), [&](Role role) { return host.has(role); });
-}
 
 void addTarget(const Project &project, const ClusterFacts &facts, const Host &target, const QString &token,
                PortPlan &plan)
@@ -31,7 +20,12 @@ void addTarget(const Project &project, const ClusterFacts &facts, const Host &ta
             continue;
         bool isProbed = false;
         for (const Host &source : project.hosts) {
-            if (source.name == target.name || !facts.contains(source.name) || !concerns(port, project, source))
+            if (source.name == target.name || !facts.contains(source.name) || !isProbedFrom(port, project, source))
+                continue;
+            // An exporter that is running admits a new monitor host only after the deployment.
+            if (servicePort(port.user).isForMonitoring() && holder == PortHolder::Ours
+                && facts.constFind(source.name)->unit(MonitoringNames(project.cluster).prometheusUnit()).active
+                       != u"active")
                 continue;
             plan.probes.push_back({source.name, target.name, target.memberAddress(), port.port, name(port.user),
                                    holder == PortHolder::Ours ? QString() : token});
@@ -39,50 +33,6 @@ void addTarget(const Project &project, const ClusterFacts &facts, const Host &ta
         }
         if (isProbed && holder == PortHolder::Nobody)
             plan.listen[target.name].push_back(port.port);
-    }
-}
-
-void addMetricsTarget(const Project &project, const ClusterFacts &facts, const Host &target, const QString &token,
-                      PortPlan &plan)
-{
-    const HostFacts &found = *facts.constFind(target.name);
-    const QString prometheus = MonitoringNames(project.cluster).prometheusUnit();
-    for (const int port : scrapedPorts(project, target)) {
-        const bool isServed = found.isListening(port);
-        bool isProbed = false;
-        for (const Host *monitor : monitorHosts(project)) {
-            const auto source = facts.constFind(monitor->name);
-            // An exporter that is running admits a new monitor host only after the deployment.
-            if (monitor->name == target.name || source == facts.cend()
-                || (isServed && source->unit(prometheus).active != u"active"))
-                continue;
-            plan.probes.push_back({monitor->name, target.name, target.memberAddress(), port,
-                                   PreflightText::tr("metrics"), isServed ? QString() : token});
-            isProbed = true;
-        }
-        if (isProbed && !isServed)
-            plan.listen[target.name].push_back(port);
-    }
-}
-
-/// The verification of a deployment logs in through the pooler from a member.
-void addPoolerTarget(const Project &project, const ClusterFacts &facts, const Host &target, const QString &token,
-                     PortPlan &plan)
-{
-    if (!runsPooler(project, target))
-        return;
-    for (const PoolerInstance &instance : poolerInstances(project)) {
-        const bool isServed = facts.constFind(target.name)->isListening(instance.port);
-        bool isProbed = false;
-        for (const Host *member : project.withRole(Role::Postgres)) {
-            if (member->name == target.name || !facts.contains(member->name))
-                continue;
-            plan.probes.push_back({member->name, target.name, target.memberAddress(), instance.port,
-                                   QStringLiteral("PgBouncer"), isServed ? QString() : token});
-            isProbed = true;
-        }
-        if (isProbed && !isServed)
-            plan.listen[target.name].push_back(instance.port);
     }
 }
 
@@ -107,8 +57,6 @@ PortPlan planPortProbes(const Project &project, const ClusterFacts &facts, const
             continue;
         const QString token = QStringLiteral("howdah-%1-%2").arg(seed, host.name);
         addTarget(project, facts, host, token, plan);
-        addPoolerTarget(project, facts, host, token, plan);
-        addMetricsTarget(project, facts, host, token, plan);
         if (plan.listen.contains(host.name))
             plan.tokens.insert(host.name, token);
     }

@@ -1,5 +1,8 @@
 #include "core/project/availability/pooler.h"
 
+#include "core/project/cluster_paths.h"
+#include "core/project/tls_names.h"
+
 namespace howdah {
 
 namespace {
@@ -45,6 +48,45 @@ std::vector<PoolerInstance> poolerInstances(const Project &project)
 QString poolerConfigDirectory(const Project &project)
 {
     return QStringLiteral("/etc/pgbouncer_") + project.cluster;
+}
+
+QString poolerHbaPath(const Project &project)
+{
+    return poolerConfigDirectory(project) + QStringLiteral("/hba.conf");
+}
+
+/// Other steps write the shared CA file without marking the pooler for a reload, so it has a copy of its own.
+QString poolerAuthorityPath(const Project &project)
+{
+    return tlsDirectory(project.cluster) + QStringLiteral("/pgbouncer.ca");
+}
+
+QString poolerUnitPath(const Project &project)
+{
+    return ClusterPaths::unitFile(QStringLiteral("pgbouncer_%1@.service").arg(project.cluster));
+}
+
+// Below the TLS directory, no copy of a replaced file is kept.
+QString poolerUsersPath(const Project &project)
+{
+    return tlsDirectory(project.cluster) + QStringLiteral("/pgbouncer.users");
+}
+
+QStringList poolerPaths(const Project &project)
+{
+    return {tlsKeyFile(project.cluster, poolerTlsService),
+            tlsCertificateFile(project.cluster, poolerTlsService),
+            poolerAuthorityPath(project),
+            poolerUsersPath(project),
+            poolerHbaPath(project),
+            primaryPooler(project).config,
+            replicaPooler(project).config,
+            poolerUnitPath(project)};
+}
+
+QStringList poolerUnits(const Project &project)
+{
+    return {primaryPooler(project).unit, replicaPooler(project).unit};
 }
 
 } // namespace howdah

@@ -33,5 +33,14 @@ struct PoolerInstance {
 
 /// "/etc/pgbouncer_prod"
 [[nodiscard]] QString poolerConfigDirectory(const Project &project);
+[[nodiscard]] QString poolerHbaPath(const Project &project);
+[[nodiscard]] QString poolerAuthorityPath(const Project &project);
+/// The file with the password of the pooler's role.
+[[nodiscard]] QString poolerUsersPath(const Project &project);
+/// The unit file, of which both instances are made.
+[[nodiscard]] QString poolerUnitPath(const Project &project);
+/// Every file of the pooler on a load balancer. The unit file comes last.
+[[nodiscard]] QStringList poolerPaths(const Project &project);
+[[nodiscard]] QStringList poolerUnits(const Project &project);
 
 } // namespace howdah

@@ -1,5 +1,7 @@
 #include "core/project/availability/virtual_ip.h"
 
+#include "core/project/cluster_paths.h"
+
 #include <QCryptographicHash>
 
 namespace howdah {
@@ -18,6 +20,12 @@ QString keepalivedConfig(const Project &project)
 {
     return QStringLiteral("/etc/keepalived/keepalived_%1.conf").arg(project.cluster);
 }
+
+KeepalivedFiles::KeepalivedFiles(const Project &project)
+    : check(QStringLiteral("/usr/libexec/keepalived/check_") + project.cluster),
+      unit(ClusterPaths::unitFile(keepalivedUnit(project))),
+      config(keepalivedConfig(project))
+{}
 
 int virtualRouterId(const Project &project)
 {

@@ -1,5 +1,7 @@
 #include "core/project/monitoring/monitoring.h"
 
+#include "core/project/services.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -74,29 +76,12 @@ std::vector<RequiredSecret> monitoringSecrets(const Project &project)
     return secrets;
 }
 
-std::vector<MonitoringPort> monitoringPorts(const Project &project, const Host &host)
-{
-    if (!exportsMetrics(project))
-        return {};
-    const MonitoringPorts &numbers = project.monitoring.ports;
-    std::vector<MonitoringPort> ports{{QStringLiteral("monitoring.ports.node"), numbers.node, true}};
-    if (host.has(Role::Etcd))
-        ports.push_back({QStringLiteral("monitoring.ports.etcd"), numbers.etcd, true});
-    if (host.has(Role::Haproxy))
-        ports.push_back({QStringLiteral("monitoring.ports.haproxy"), numbers.haproxy, true});
-    if (isMonitorHost(project, host)) {
-        ports.push_back({QStringLiteral("monitoring.ports.prometheus"), numbers.prometheus, false});
-        ports.push_back({QStringLiteral("monitoring.ports.alertmanager"), numbers.alertmanager, false});
-    }
-    return ports;
-}
-
 std::set<int> scrapedPorts(const Project &project, const Host &host)
 {
     std::set<int> ports;
-    for (const MonitoringPort &port : monitoringPorts(project, host)) {
-        if (port.isScraped)
-            ports.insert(port.number);
+    for (const ServicePort *port : portsOn(project, host)) {
+        if (port->isForMonitoring() && port->from.contains(PortSource::Scrapers))
+            ports.insert(port->number.read(project));
     }
     return ports;
 }

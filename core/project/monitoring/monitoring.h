@@ -29,15 +29,7 @@ inline constexpr auto heartbeatUrl = "monitoring/heartbeat-url";
 /// The credentials of the receivers and the heartbeat.
 [[nodiscard]] std::vector<RequiredSecret> monitoringSecrets(const Project &project);
 
-struct MonitoringPort {
-    QString field; ///< "monitoring.ports.node"
-    int number = 0;
-    bool isScraped = false; ///< open to the scrapers; otherwise it listens only on loopback
-};
-
-/// The ports that monitoring adds to a host. Patroni's metrics use its REST API.
-[[nodiscard]] std::vector<MonitoringPort> monitoringPorts(const Project &project, const Host &host);
-/// The numbers of those that are open to the scrapers.
+/// The ports that monitoring adds to a host and opens to the scrapers. Patroni's metrics use its REST API.
 [[nodiscard]] std::set<int> scrapedPorts(const Project &project, const Host &host);
 
 } // namespace howdah

@@ -1,5 +1,3 @@
-#include "core/project/availability/pooler.h"
-#include "core/project/monitoring/monitoring.h"
 #include "core/project/rules/rules.h"
 #include "core/project/services.h"
 
@@ -22,29 +20,19 @@ struct Port {
 std::vector<Port> portsOf(const Project &project)
 {
     std::vector<Port> ports;
-    for (const ClusterService &service : clusterServices()) {
+    for (const ServicePort *port : servicePorts()) {
+        const ClusterService &service = serviceWithPort(port->user);
         QStringList hosts;
-        for (const Host *host : project.withRole(service.role))
-            hosts << host->name;
-        for (const ServicePort &port : service.ports)
-            ports.push_back({QLatin1String(port.field), port.number.read(project), hosts, !service.startsAsRoot});
-    }
-    if (hasPooler(project)) {
-        QStringList balancers;
-        for (const Host *host : project.withRole(Role::Haproxy))
-            balancers << host->name;
-        for (const PoolerInstance &instance : poolerInstances(project))
-            ports.push_back({QStringLiteral("pooler.%1_port").arg(instance.name), instance.port, balancers, true});
-    }
-    for (const Host &host : project.hosts) {
-        for (const MonitoringPort &port : monitoringPorts(project, host)) {
-            const auto known = std::ranges::find(ports, port.field, &Port::field);
-            if (known == ports.end())
-                ports.push_back({port.field, port.number, {host.name}, true});
-            else
-                known->hosts << host.name;
+        for (const Host &host : project.hosts) {
+            if (std::ranges::count(portsOn(project, host), port) > 0)
+                hosts << host.name;
         }
+        if (!hosts.isEmpty() || (service.role && !port->isForMonitoring()))
+            ports.push_back({QLatin1String(port->field), port->number.read(project), hosts, !service.startsAsRoot});
     }
+    // Of two ports that clash, the later one is reported.
+    std::stable_partition(ports.begin(), ports.end(),
+                          [](const Port &port) { return !port.field.startsWith(u"monitoring."); });
     return ports;
 }
 

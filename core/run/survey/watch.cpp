@@ -28,13 +28,10 @@ namespace {
 void askForEndpoints(const Project &project, FactRequest &request)
 {
     if (hasPooler(project)) {
-        for (const PoolerInstance &pooler : poolerInstances(project)) {
-            request.units << pooler.unit;
+        for (const PoolerInstance &pooler : poolerInstances(project))
             request.poolers.insert(pooler.port, pooler.socketDirectory);
-        }
     }
     if (hasVirtualIp(project)) {
-        request.units << keepalivedUnit(project);
         request.virtualIp = project.haproxy.virtualIp;
         request.virtualIpCluster = project.cluster;
     }

@@ -1,6 +1,6 @@
 #include "core/base/pause.h"
 #include "core/monitoring/alertmanager_config.h"
-#include "core/monitoring/monitoring_names.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/workflow/alerting/alertmanager_client.h"
 #include "core/workflow/alerting/test_delivery.h"
 #include "core/workflow/workflow_text.h"

@@ -31,8 +31,9 @@ std::optional<PlannedSilence> silenceOf(const Operation &operation, const Projec
         return ofMember(reinitialize->member);
     if (std::holds_alternative<RollingRestart>(operation))
         return PlannedSilence();
-    if (const auto *order = std::get_if<ServiceOrder>(&operation); order != nullptr && !order->start)
-        return order->role == Role::Postgres ? ofMember(order->host) : PlannedSilence();
+    if (const auto *order = std::get_if<ServiceOrder>(&operation);
+        order != nullptr && !order->start && clusterService(order->service).protectedUnits != nullptr)
+        return order->service == ServiceId::Patroni ? ofMember(order->host) : PlannedSilence();
     return std::nullopt;
 }
 

@@ -1,6 +1,6 @@
 #include "core/workflow/deploy/authority_rotation.h"
 
-#include "core/plan/recipes/pooler/pooler_removal.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/tls_names.h"
@@ -28,7 +28,9 @@ QStringList hostsWithoutCertificateFile(const Snapshot &snapshot)
 /// A pooler that is not deployed yet is postponed as a whole, so that the load balancers keep their role.
 void postponeHosts(Project &project, const ClusterFacts &facts, const QStringList &hosts)
 {
-    const auto isDeployedOn = [&](const HostFacts &host) { return hasPoolerUnit(project, host); };
+    const auto isDeployedOn = [&](const HostFacts &host) {
+        return isServiceInstalled(ServiceId::PgBouncer, project, host);
+    };
     if (!hosts.isEmpty() && std::none_of(facts.begin(), facts.end(), isDeployedOn))
         project.pooler.enabled = false;
     for (Host &host : project.hosts) {

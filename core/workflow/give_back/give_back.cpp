@@ -4,8 +4,8 @@
 #include "core/cluster/operation/leader_stop.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/metrics/monitoring_removal.h"
-#include "core/plan/recipes/pooler/pooler_removal.h"
 #include "core/plan/recipes/pooler/pooler_role.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/layout/restore_test_names.h"
@@ -144,7 +144,8 @@ void planEndpointRemoval(const PlanContext &context, const QStringList &before, 
         step.needs(before);
         removeVirtualIp(context.project, facts, step);
         plan.add(std::move(step));
-        planPoolerRemoval(context, host, before + QStringList{stepId(host, "virtual-ip-remove")}, plan);
+        planServiceRemoval(ServiceId::PgBouncer, context, host, "pooler",
+                           before + QStringList{stepId(host, "virtual-ip-remove")}, plan);
     }
 }
 

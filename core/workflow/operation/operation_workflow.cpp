@@ -45,7 +45,7 @@ QString interruptedMember(const Operation &operation, const QString &leader)
     if (const auto *restart = std::get_if<Restart>(&operation))
         return restart->member;
     const auto *order = std::get_if<ServiceOrder>(&operation);
-    return order != nullptr && !order->start && order->role == Role::Postgres ? order->host : QString();
+    return order != nullptr && !order->start && order->service == ServiceId::Patroni ? order->host : QString();
 }
 
 std::optional<Error> interruptsNewLeader(const Operation &operation, const QString &reviewed, const QString &leader)

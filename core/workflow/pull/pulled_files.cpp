@@ -2,9 +2,9 @@
 
 #include "core/base/home_path.h"
 #include "core/base/whole_file.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/platform/platform.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/project/tls_names.h"
 #include "core/record/local_origin.h"
 #include "core/secrets/private_file.h"

@@ -7,7 +7,7 @@
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/removed_member.h"
-#include "core/plan/recipes/pooler/pooler_removal.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/project/availability/member_check_names.h"
@@ -59,16 +59,15 @@ QStringList jobUnits(const Project &project)
 QStringList memberServiceFiles(const Project &project)
 {
     const RestoreTestNames tests(project);
-    const ClusterPaths paths(project.cluster);
-    const MemberCheckNames check{project.cluster};
-    QStringList files{check.settingsFile(), ClusterPaths::unitFile(check.unit()), paths.backupLogRotation(),
-                      tests.program(RestoreTestNames::scheduled), tests.program(RestoreTestNames::manual)};
-    for (const QString &unit : jobTimers(project)
-                                   + QStringList{repositoryOf(project, 1).service(project.cluster),
-                                                 repositoryOf(project, 2).service(project.cluster), tests.service(),
-                                                 tests.cleanupService(), paths.patroniUnit()})
+    QStringList files = clusterService(ServiceId::MemberCheck).files(project);
+    files << ClusterPaths(project.cluster).backupLogRotation() << tests.program(RestoreTestNames::scheduled)
+          << tests.program(RestoreTestNames::manual);
+    for (const QString &unit :
+         jobTimers(project)
+             + QStringList{repositoryOf(project, 1).service(project.cluster),
+                           repositoryOf(project, 2).service(project.cluster), tests.service(), tests.cleanupService()})
         files << ClusterPaths::unitFile(unit);
-    return files << paths.patroniConfig();
+    return files + clusterService(ServiceId::Patroni).files(project);
 }
 
 QStringList memberStatePaths(const Project &project)
@@ -179,11 +178,15 @@ bool HostCleanup::findsLeftovers() const
 {
     const auto isWritten = [this](const QString &path) { return originals::hasHeader(facts_.file(path)); };
     const auto exists = [this](const QString &path) { return facts_.file(path).kind != FileKind::Absent; };
+    const auto isLeft = [this](const ClusterService &service) {
+        return !service.ownTasks.contains(ServiceTask::Remove)
+               && isServiceInstalled(service.id, context_.project, facts_);
+    };
     const bool hasRules = hasRulesIn(facts_, FirewallKind::Ufw) || hasRulesIn(facts_, FirewallKind::Firewalld)
                           || hasRulesIn(facts_, FirewallKind::Nftables)
                           || exists(firewalldPolicyFile(context_.project.cluster));
     return std::ranges::any_of(files_ + KeepalivedFiles(context_.project).all(), isWritten)
-           || std::ranges::any_of(state_, exists) || hasPoolerUnit(context_.project, facts_)
+           || std::ranges::any_of(state_, exists) || std::ranges::any_of(clusterServices(), isLeft)
            || ((hasRules || monitoring_.isDue()) && !keepsEtcd_);
 }
 
@@ -232,8 +235,10 @@ void HostCleanup::stop(StepBuilder &step, const QString &unit) const
 
 void HostCleanup::stopHaproxy(StepBuilder &step) const
 {
-    if (isDue_)
-        removePooler(context_.project, facts_, step);
+    for (const ClusterService &service : clusterServices()) {
+        if (isDue_ && !service.ownTasks.contains(ServiceTask::Remove))
+            removeService(service.id, context_.project, facts_, step);
+    }
     stop(step, haproxyUnit_);
 }
 

@@ -17,8 +17,8 @@
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
 #include "core/workflow/operation/operation_change.h"
-#include "core/workflow/update/monitoring_restarts.h"
 #include "core/workflow/update/newer_packages.h"
+#include "core/workflow/update/service_restarts.h"
 #include "core/workflow/update/update_commands.h"
 
 #include <algorithm>
@@ -121,15 +121,14 @@ bool HostUpdate::restartsPostgres() const
 bool HostUpdate::restartsEtcd() const
 {
     return host_.has(Role::Etcd)
-           && (restartsAll() || etcd_.isMarked() || touches(Component::Etcd)
-               || !replacedCodeOn(context_.project.etcd.clientPort, facts_).isEmpty());
+           && (restartsAll() || etcd_.isMarked() || isServiceOutdated(ServiceId::Etcd, context_, host_, newer_.keys()));
 }
 
 bool HostUpdate::restartsHaproxy() const
 {
     return host_.has(Role::Haproxy)
-           && (restartsAll() || haproxy_.isMarked() || touches(Component::Haproxy)
-               || !replacedCodeOn(context_.project.haproxy.primaryPort, facts_).isEmpty());
+           && (restartsAll() || haproxy_.isMarked()
+               || isServiceOutdated(ServiceId::Haproxy, context_, host_, newer_.keys()));
 }
 
 void HostUpdate::addTo(StepBuilder &step)
@@ -149,7 +148,7 @@ void HostUpdate::addTo(StepBuilder &step)
     addRestarts(step);
     addKeepalivedRestart(step);
     restartUpdatedPooler(context_, host_, upgradesAll() || touches(Component::PgBouncer), step);
-    restartMonitoring(context_, host_, newer_.keys(), step);
+    restartOutdatedServices(context_, host_, newer_.keys(), step);
     for (const UnreadSettings *mark : {&patroni_, &etcd_, &haproxy_, &keepalived_})
         mark->settle(step);
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-n"), QStringLiteral("60"),

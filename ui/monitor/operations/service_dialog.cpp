@@ -7,20 +7,6 @@
 
 namespace howdah::ui {
 
-namespace {
-
-QString nameOf(Role service)
-{
-    switch (service) {
-    case Role::Postgres: return ServiceDialog::tr("Patroni and PostgreSQL");
-    case Role::Etcd: return ServiceDialog::tr("etcd");
-    case Role::Haproxy: break;
-    }
-    return ServiceDialog::tr("HAProxy");
-}
-
-} // namespace
-
 ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget *parent)
     : OperationDialog(workspace, ServiceOrder{host}, tr("&Stop"), parent),
       host_(host),
@@ -31,9 +17,9 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
     const ClusterMonitor &monitor = workspace.monitor;
     setWindowTitle(tr("Services: %1").arg(host));
     if (const Host *found = monitor.project().findHost(host); found != nullptr)
-        services_.assign(found->roles.begin(), found->roles.end());
-    for (const Role service : services_)
-        service_->addItem(nameOf(service));
+        services_ = servicesOn(monitor.project(), *found);
+    for (const ClusterService *service : services_)
+        service_->addItem(titleOf(*service));
     auto *form = new QFormLayout;
     form->addRow(tr("Ser&vice"), service_);
     auto *orders = new QHBoxLayout;
@@ -42,10 +28,10 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
     orders->addStretch(1);
     form->addRow(tr("Action"), orders);
     above()->addLayout(form);
-    const auto runs = [&](Role service) {
+    const auto runs = [&](ServiceId service) {
         return forecast(ServiceOrder{host, service, true}, monitor.project(), monitor.status()).refused.has_value();
     };
-    const bool first = services_.empty() || runs(services_.front());
+    const bool first = services_.empty() || runs(services_.front()->id);
     (first ? stop_ : start_)->setChecked(true);
     connect(service_, &QComboBox::currentIndexChanged, this, &ServiceDialog::update);
     connect(stop_, &QRadioButton::toggled, this, &ServiceDialog::update);
@@ -55,7 +41,7 @@ ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget 
 void ServiceDialog::update()
 {
     const int index = service_->currentIndex();
-    const Role service = index < 0 ? Role::Postgres : services_[static_cast<std::size_t>(index)];
+    const ServiceId service = index < 0 ? ServiceId::Patroni : services_[static_cast<std::size_t>(index)]->id;
     const bool starts = start_->isChecked();
     setOperation(ServiceOrder{host_, service, starts}, starts ? tr("&Start") : tr("&Stop"));
 }

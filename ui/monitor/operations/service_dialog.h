@@ -18,7 +18,7 @@ private:
     void update();
 
     QString host_;
-    std::vector<Role> services_;
+    std::vector<const ClusterService *> services_;
     QComboBox *service_;
     QRadioButton *stop_;
     QRadioButton *start_;

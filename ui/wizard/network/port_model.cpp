@@ -11,9 +11,18 @@ namespace howdah::ui {
 
 namespace {
 
+/// The ports of the optional services are next to their other settings.
+std::vector<const ServicePort *> portsOfRoles()
+{
+    std::vector<const ServicePort *> ports = servicePorts();
+    std::erase_if(ports,
+                  [](const ServicePort *port) { return !serviceWithPort(port->user).role || port->isForMonitoring(); });
+    return ports;
+}
+
 const ServicePort &knownAt(int row)
 {
-    return servicePorts()[static_cast<std::size_t>(row)];
+    return *portsOfRoles()[static_cast<std::size_t>(row)];
 }
 
 QString hostsText(const QStringList &names, Role role)
@@ -27,20 +36,6 @@ QString hostsText(const QStringList &names, Role role)
     case Role::Postgres: return PortModel::tr("on %n PostgreSQL host(s)", nullptr, count);
     case Role::Etcd: return PortModel::tr("on %n etcd member(s)", nullptr, count);
     case Role::Haproxy: return PortModel::tr("on %n load balancer(s)", nullptr, count);
-    }
-    return {};
-}
-
-QString serviceText(PortUser user)
-{
-    switch (user) {
-    case PortUser::Postgres: return QStringLiteral("PostgreSQL");
-    case PortUser::PatroniRest: return PortModel::tr("Patroni REST API");
-    case PortUser::EtcdClients: return PortModel::tr("etcd client");
-    case PortUser::EtcdPeers: return PortModel::tr("etcd peer");
-    case PortUser::HaproxyPrimary: return PortModel::tr("HAProxy read/write");
-    case PortUser::HaproxyReplicas: return PortModel::tr("HAProxy read-only");
-    case PortUser::HaproxyStats: return PortModel::tr("HAProxy statistics");
     }
     return {};
 }
@@ -61,8 +56,8 @@ QString fromText(PortUser user, const Project &project)
         return project.haproxy.statsUser.isEmpty()
                    ? PortModel::tr("statistics page users")
                    : PortModel::tr("%1, with a password").arg(project.haproxy.statsUser);
+    default: return {};
     }
-    return {};
 }
 
 QString boundText(const NeededPort &port, const Host &host, bool known)
@@ -93,7 +88,7 @@ QString otherUserOf(const NeededPort &port, const Project &project, const HostFa
 
 PortModel::PortModel(Workspace &workspace, QObject *parent) : QAbstractTableModel(parent), workspace_(workspace)
 {
-    rows_.resize(servicePorts().size());
+    rows_.resize(portsOfRoles().size());
     follow();
     connect(&workspace_.document, &ProjectDocument::changed, this, &PortModel::follow);
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &PortModel::follow);
@@ -203,9 +198,10 @@ PortModel::Row PortModel::rowOf(int number) const
 {
     const ServicePort &known = knownAt(number);
     const Project &project = workspace_.document.project();
-    const std::vector<const Host *> hosts = project.withRole(roleOf(known.user));
+    const Role role = serviceWithPort(known.user).role.value_or(Role::Postgres);
+    const std::vector<const Host *> hosts = project.withRole(role);
     Row row;
-    row.service = serviceText(known.user);
+    row.service = name(known.user);
     row.port = known.number.read(project);
     row.from = fromText(known.user, project);
     row.served = !hosts.empty();
@@ -233,7 +229,7 @@ PortModel::Row PortModel::rowOf(int number) const
             }
         }
     }
-    row.hosts = hostsText(names, roleOf(known.user));
+    row.hosts = hostsText(names, role);
     row.allHosts = names.join(QStringLiteral(", "));
 
     int open = 0;

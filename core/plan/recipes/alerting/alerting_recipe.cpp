@@ -1,7 +1,6 @@
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 
 #include "core/monitoring/alertmanager_config.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/monitoring/prometheus_files.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
@@ -9,6 +8,7 @@
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/monitoring/monitoring.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/directory.h"
 #include "core/resource/files.h"

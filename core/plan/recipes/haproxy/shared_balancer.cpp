@@ -25,12 +25,12 @@ bool mayOverlap(const QString &address, const NeededPort &port)
 
 bool isFreeOnBalancers(int port, const Project &project, const ClusterFacts &facts)
 {
-    if (std::ranges::any_of(servicePorts(), [&](const ServicePort &own) { return own.number.read(project) == port; }))
+    if (std::ranges::any_of(servicePorts(), [&](const ServicePort *own) { return own->number.read(project) == port; }))
         return false;
     return std::ranges::none_of(project.withRole(Role::Haproxy), [&](const Host *host) {
         const HostFacts found = facts.value(host->name);
         return found.isListening(port)
-               || !otherHaproxyOn({PortUser::HaproxyPrimary, port, {}, {}}, project.cluster, found).isEmpty();
+               || !otherHaproxyOn({PortUser::HaproxyPrimary, port}, project.cluster, found).isEmpty();
     });
 }
 
@@ -38,7 +38,7 @@ bool isFreeOnBalancers(int port, const Project &project, const ClusterFacts &fac
 
 QString otherHaproxyOn(const NeededPort &port, const QString &cluster, const HostFacts &facts)
 {
-    if (roleOf(port.user) != Role::Haproxy)
+    if (serviceWithPort(port.user).id != ServiceId::Haproxy || servicePort(port.user).isForMonitoring())
         return {};
     for (const HaproxyInstance &other : otherHaproxyInstances(cluster, facts)) {
         const QStringList addresses = haproxyAddressesOn(port.port, other, facts);

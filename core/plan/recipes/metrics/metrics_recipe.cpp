@@ -2,7 +2,6 @@
 
 #include "core/facts/postgres/running_versions.h"
 #include "core/monitoring/collector.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/metrics/monitoring_packages.h"
 #include "core/plan/recipes/metrics/monitoring_ports.h"
@@ -11,6 +10,7 @@
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/monitoring/monitoring.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -174,7 +174,7 @@ void askForMetrics(const Project &project, const Host &host, FactRequest &reques
                   << allCollectorPaths(project.cluster);
     if (!exportsMetrics(project))
         return;
-    request.units << exporter << guard.service() << guard.timer()
+    request.units << guard.service() << guard.timer()
                   << allCollectorUnits(project.cluster).filter(QStringLiteral(".timer"));
     askForMonitoringPackages(project, host, request);
 }

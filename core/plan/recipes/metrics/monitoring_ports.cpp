@@ -1,11 +1,9 @@
 #include "core/plan/recipes/metrics/monitoring_ports.h"
 
 #include "core/facts/host/haproxy_instance.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/unread_settings.h"
-#include "core/project/monitoring/monitoring.h"
 
 #include <QRegularExpression>
 
@@ -21,20 +19,16 @@ struct PortService {
     QString file;
 };
 
-PortService serviceOfPort(const PlanContext &context, const Host &host, const MonitoringPort &port)
+PortService serviceOfPort(const PlanContext &context, const Host &host, const NeededPort &port)
 {
-    const MonitoringPorts &numbers = context.project.monitoring.ports;
-    const MonitoringNames names(context.project.cluster);
-    if (host.has(Role::Etcd) && port.number == numbers.etcd)
+    const ClusterService &service = serviceWithPort(port.user);
+    if (service.id == ServiceId::Etcd)
         return {context.platformOf(host).etcdUnit, context.platformOf(host).etcdEnvironmentFile};
-    if (host.has(Role::Haproxy) && port.number == numbers.haproxy) {
+    if (service.id == ServiceId::Haproxy) {
         const HaproxyInstance instance = haproxyInstance(context.project.cluster, context.factsOf(host));
         return {instance.unit, instance.config};
     }
-    const QString unit = port.number == numbers.node         ? names.nodeExporterUnit()
-                         : port.number == numbers.prometheus ? names.prometheusUnit()
-                                                             : names.alertmanagerUnit();
-    return {unit, ClusterPaths::unitFile(unit)};
+    return {service.units(context.project).first(), service.files(context.project).last()};
 }
 
 /// A service that has not read its file yet may be listening on any port.
@@ -48,18 +42,18 @@ bool mayListenOn(int port, const PortService &service, const HostFacts &facts)
 }
 
 /// "" if the port is free or the cluster's own.
-QString otherUserOfPort(const PlanContext &context, const Host &host, const MonitoringPort &port)
+QString otherUserOfPort(const PlanContext &context, const Host &host, const NeededPort &port)
 {
     const HostFacts &facts = context.factsOf(host);
     const PortService service = serviceOfPort(context, host, port);
-    if (mayListenOn(port.number, service, facts))
+    if (mayListenOn(port.port, service, facts))
         return {};
     if (host.has(Role::Haproxy)) {
-        QString other = otherHaproxyOn({PortUser::HaproxyPrimary, port.number, {}, {}}, context.project.cluster, facts);
+        QString other = otherHaproxyOn({PortUser::HaproxyPrimary, port.port}, context.project.cluster, facts);
         if (!other.isEmpty())
             return other;
     }
-    const auto listener = std::ranges::find(facts.listeners, port.number, &Listener::port);
+    const auto listener = std::ranges::find(facts.listeners, port.port, &Listener::port);
     if (listener == facts.listeners.end())
         return {};
     return listener->process.isEmpty() ? PlanText::tr("another process") : listener->process;
@@ -71,10 +65,12 @@ void refuseUsedMonitoringPorts(const PlanContext &context, const Host &host, Pla
 {
     QStringList uses;
     QStringList fields;
-    for (const MonitoringPort &port : monitoringPorts(context.project, host)) {
+    for (const NeededPort &port : neededPorts(context.project, host, context.factsOf(host))) {
+        if (!servicePort(port.user).isForMonitoring())
+            continue;
         if (const QString user = otherUserOfPort(context, host, port); !user.isEmpty()) {
-            uses << PlanText::tr("%1 by %2").arg(QString::number(port.number), user);
-            fields << port.field;
+            uses << PlanText::tr("%1 by %2").arg(QString::number(port.port), user);
+            fields << QLatin1String(servicePort(port.user).field);
         }
     }
     if (!uses.isEmpty())

@@ -1,12 +1,12 @@
 #include "core/plan/recipes/metrics/monitoring_removal.h"
 
 #include "core/monitoring/collector.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/metrics/port_guard.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/originals.h"

@@ -1,7 +1,6 @@
 #include "core/plan/recipes/metrics/port_guard.h"
 
 #include "core/plan/firewall_rules.h"
-#include "core/plan/needed_ports.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/monitoring/monitoring.h"
@@ -27,8 +26,10 @@ std::set<int> portsDuringDeployment(const PlanContext &context, const Host &host
         if (facts.isListening(word.toInt()))
             ports.insert(word.toInt());
     }
-    for (const NeededPort &port : neededPorts(context.project, host, facts))
-        ports.erase(port.port);
+    for (const ServicePort *port : portsOn(context.project, host)) {
+        if (!port->isForMonitoring())
+            ports.erase(port->number.read(context.project));
+    }
     return ports;
 }
 

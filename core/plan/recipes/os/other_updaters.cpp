@@ -3,8 +3,6 @@
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/packages/covered_versions.h"
-#include "core/project/availability/pooler.h"
-#include "core/project/availability/virtual_ip.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 
@@ -32,14 +30,10 @@ QStringList packagesOfCluster(const PlanContext &context, const Host &host)
               << platform.packagesOf(Component::Patroni) << platform.packagesOf(Component::PgBackRest)
               << platform.extensionPackages.values() << platform.tiedToServer;
     }
-    if (host.has(Role::Haproxy) && hasVirtualIp(context.project))
-        names << platform.packagesOf(Component::Keepalived);
-    if (runsPooler(context.project, host))
-        names << platform.packagesOf(Component::PgBouncer);
-    if (host.has(Role::Etcd))
-        names << platform.packagesOf(Component::Etcd);
-    if (host.has(Role::Haproxy))
-        names << platform.packagesOf(Component::Haproxy);
+    for (const ClusterService *service : servicesOn(context.project, host)) {
+        if (service->protectedUnits != nullptr && service->id != ServiceId::Patroni)
+            names << platform.packagesOf(*service);
+    }
     return names;
 }
 
@@ -49,11 +43,13 @@ QByteArray needrestartText(const PlanContext &context, const Host &host)
     const HostFacts &facts = context.factsOf(host);
     const std::optional<Secret> &found = facts.file(needrestartRules).content;
     TemplateValues values;
-    values.flags.insert(QStringLiteral("keepalived"),
-                        (found && found->reveal().contains("^keepalived_"))
-                            || (host.has(Role::Haproxy) && hasVirtualIp(context.project)));
-    values.flags.insert(QStringLiteral("pooler"),
-                        runsPooler(context.project, host) || (found && found->reveal().contains("^pgbouncer_")));
+    for (const ClusterService &service : clusterServices()) {
+        const char *units = service.protectedUnits;
+        if (units != nullptr
+            && (service.role || service.runsOn(context.project, host) || (found && found->reveal().contains(units))))
+            values.lists[QLatin1String(service.role ? "roles" : "optional")].push_back(
+                {{QStringLiteral("units"), QLatin1String(units)}});
+    }
     if ((found && found->reveal().contains("^haproxy_"))
         || (host.has(Role::Haproxy) && !haproxyInstance(context.project.cluster, facts).isPackaged))
         values.text.insert(QStringLiteral("separate"), QStringLiteral("yes"));

@@ -8,7 +8,6 @@
 
 #include "core/plan/recipes/metrics/monitoring_packages.h"
 #include "core/plan/recipes/pooler/pooler_packages.h"
-#include "core/project/availability/virtual_ip.h"
 #include "core/project/repositories.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
@@ -85,19 +84,18 @@ Result<QStringList> wantedPackages(const Project &project, const Host &host, con
     if (!platform)
         return fail(platform.error());
     QStringList names;
+    const ServiceId lastWithTls = host.has(Role::Etcd) ? ServiceId::Etcd : ServiceId::Patroni;
     if (host.has(Role::Postgres))
         names += memberPackages(project, *platform, facts);
-    if (host.has(Role::Etcd))
-        names += platform->packagesOf(Component::Etcd);
-    if (project.security.tls && (host.has(Role::Postgres) || host.has(Role::Etcd))) // asks Patroni and etcd
-        names << QStringLiteral("openssl");
-    if (host.has(Role::Haproxy))
-        names += platform->packagesOf(Component::Haproxy);
+    for (const ClusterService *service : servicesOn(project, host)) {
+        if (!service->ownTasks.contains(ServiceTask::Install))
+            names += platform->packagesOf(*service);
+        if (project.security.tls && service->id == lastWithTls) // queries Patroni and etcd
+            names << QStringLiteral("openssl");
+    }
     names += poolerPackages(project, host, *platform);
     if (project.os.timeSync && !facts.container && facts.timeService.isEmpty())
         names += platform->packagesOf(Component::TimeSync);
-    if (host.has(Role::Haproxy) && hasVirtualIp(project))
-        names += platform->packagesOf(Component::Keepalived);
     names += monitoringPackages(project, host, *platform, facts);
     names += project.packages.extra;
     names.removeAll(QString());

@@ -13,17 +13,6 @@ namespace howdah {
 
 namespace {
 
-QString poolerHbaPath(const Project &project)
-{
-    return poolerConfigDirectory(project) + QStringLiteral("/hba.conf");
-}
-
-/// Other steps write the shared CA file without marking the pooler for a reload, so it has a copy of its own.
-QString poolerAuthorityPath(const Project &project)
-{
-    return tlsDirectory(project.cluster) + QStringLiteral("/pgbouncer.ca");
-}
-
 QString poolerFileText(const HostFacts &facts, const QString &path)
 {
     return QString::fromUtf8(facts.file(path).content.value_or(Secret()).reveal());
@@ -59,34 +48,6 @@ QByteArray poolerConfigText(const Project &project, const PoolerInstance &instan
 }
 
 } // namespace
-
-QString poolerUnitPath(const Project &project)
-{
-    return ClusterPaths::unitFile(QStringLiteral("pgbouncer_%1@.service").arg(project.cluster));
-}
-
-// Below the TLS directory, no copy of a replaced file is kept.
-QString poolerUsersPath(const Project &project)
-{
-    return tlsDirectory(project.cluster) + QStringLiteral("/pgbouncer.users");
-}
-
-QStringList poolerPaths(const Project &project)
-{
-    return {tlsKeyFile(project.cluster, poolerTlsService),
-            tlsCertificateFile(project.cluster, poolerTlsService),
-            poolerAuthorityPath(project),
-            poolerUsersPath(project),
-            poolerHbaPath(project),
-            primaryPooler(project).config,
-            replicaPooler(project).config,
-            poolerUnitPath(project)};
-}
-
-QStringList poolerUnits(const Project &project)
-{
-    return {primaryPooler(project).unit, replicaPooler(project).unit};
-}
 
 PoolerAccess poolerAccessOf(const PlanContext &context)
 {

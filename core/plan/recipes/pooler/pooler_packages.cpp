@@ -71,7 +71,7 @@ bool lacksPgbouncer(const PlanContext &context, const Host &host)
 void askForPoolerPackages(const Project &project, FactRequest &request)
 {
     for (const Platform &platform : everyPlatform(project))
-        request.packages << platform.packagesOf(Component::PgBouncer) << platform.packagesOf(Component::PostgresClient);
+        request.packages << platform.packagesOf(Component::PostgresClient);
     request.files << pgbouncerPreset;
     request.units << packagedPgbouncerUnit;
 }

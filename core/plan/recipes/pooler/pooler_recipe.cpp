@@ -6,8 +6,8 @@
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/pooler/pooler_files.h"
 #include "core/plan/recipes/pooler/pooler_packages.h"
-#include "core/plan/recipes/pooler/pooler_removal.h"
 #include "core/plan/recipes/pooler/pooler_role.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"
@@ -51,7 +51,7 @@ QString otherUserOfPoolerPort(const Project &project, const HostFacts &facts, in
         if (!cluster.isEmpty() && cluster != project.cluster && configuredPoolerPort(facts, file.key()) == port)
             return PlanText::tr("cluster %1").arg(cluster);
     }
-    QString other = otherHaproxyOn({PortUser::HaproxyPrimary, port, {}, {}}, project.cluster, facts);
+    QString other = otherHaproxyOn({PortUser::HaproxyPrimary, port}, project.cluster, facts);
     const auto listener = std::ranges::find(facts.listeners, port, &Listener::port);
     if (!other.isEmpty() || listener == facts.listeners.end() || isListenerOfCluster(project, facts, *listener))
         return other;
@@ -126,13 +126,9 @@ bool addPoolerService(const PlanContext &context, const Host &host, StepBuilder 
 void askForPooler(const Project &project, const Host &host, FactRequest &request)
 {
     // Also of a host without the pooler: it may have had one.
-    request.files << poolerUnitPath(project) << primaryPooler(project).config << replicaPooler(project).config;
+    request.files << primaryPooler(project).config << replicaPooler(project).config;
     if (!runsPooler(project, host))
         return;
-    const QStringList units = poolerUnits(project);
-    request.files << poolerPaths(project) << UnreadSettings::markOf(units.first())
-                  << UnreadSettings::markOf(units.first(), UnreadSettings::Of::Program);
-    request.units << units;
     request.users << poolerAccount;
     askForPoolerPackages(project, request);
 }
@@ -148,7 +144,8 @@ void planPooler(const PlanContext &context, PlanBuilder &plan)
     for (const Host &host : project.hosts) {
         if (!runsPooler(project, host)) {
             // Until these steps, keepalived's check requires the pooler.
-            planPoolerRemoval(context, host, {stepId(host, "virtual-ip"), stepId(host, "virtual-ip-remove")}, plan);
+            planServiceRemoval(ServiceId::PgBouncer, context, host, "pooler",
+                               {stepId(host, "virtual-ip"), stepId(host, "virtual-ip-remove")}, plan);
             continue;
         }
         const HostFacts &facts = context.factsOf(host);

@@ -1,19 +1,12 @@
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 
-#include "core/plan/context.h"
-#include "core/project/availability/virtual_ip.h"
 #include "core/project/network_address.h"
+#include "core/project/services.h"
 #include "core/resource/originals.h"
 
 #include <QRegularExpression>
 
 namespace howdah {
-
-KeepalivedFiles::KeepalivedFiles(const Project &project)
-    : check(QStringLiteral("/usr/libexec/keepalived/check_") + project.cluster),
-      unit(ClusterPaths::unitFile(keepalivedUnit(project))),
-      config(keepalivedConfig(project))
-{}
 
 ConfiguredKeepalived configuredKeepalived(const Project &project, const HostFacts &facts)
 {
@@ -70,7 +63,7 @@ std::optional<InterfaceAddress> vrrpEndpoint(const Project &project, const HostF
 QMap<QString, InterfaceAddress> vrrpPeers(const Project &project, const Host &host, const ClusterFacts &facts)
 {
     QMap<QString, InterfaceAddress> peers;
-    if (!hasVirtualIp(project) || !host.has(Role::Haproxy))
+    if (!clusterService(ServiceId::Keepalived).runsOn(project, host))
         return peers;
     for (const Host *other : project.withRole(Role::Haproxy)) {
         const auto found = facts.constFind(other->name);

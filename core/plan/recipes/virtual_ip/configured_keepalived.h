@@ -1,22 +1,12 @@
 #pragma once
 
 #include "core/facts/facts.h"
-#include "core/project/project.h"
+#include "core/project/availability/virtual_ip.h"
 
 namespace howdah {
 
 /// The package's own service, which Howdah does not use.
 inline constexpr QLatin1String packagedKeepalivedUnit("keepalived.service");
-
-/// The check script, the unit file and the configuration of the cluster's keepalived.
-struct KeepalivedFiles {
-    explicit KeepalivedFiles(const Project &project);
-
-    QString check;
-    QString unit;
-    QString config;
-    [[nodiscard]] QStringList all() const { return {check, unit, config}; }
-};
 
 /// What the cluster's configuration file on a host says. Empty if there is none.
 struct ConfiguredKeepalived {

@@ -194,12 +194,8 @@ void askForVirtualIp(const Project &project, const Host &host, FactRequest &requ
     request.files << KeepalivedFiles(project).all();
     if (!hasVirtualIp(project) || !host.has(Role::Haproxy))
         return;
-    const QString unit = keepalivedUnit(project);
-    request.units << unit << packagedKeepalivedUnit;
-    request.files << UnreadSettings::markOf(unit) << UnreadSettings::markOf(unit, UnreadSettings::Of::Program);
+    request.units << packagedKeepalivedUnit;
     request.packages << QStringLiteral("ufw");
-    for (const Platform &platform : everyPlatform(project))
-        request.packages << platform.packagesOf(Component::Keepalived);
     if (parseIpAddress(project.haproxy.virtualIp)) {
         request.virtualIp = project.haproxy.virtualIp;
         request.virtualRouterId = virtualRouterId(project);

@@ -49,7 +49,7 @@ TEST_F(SecondWriter, WithoutAPatroniItIsStarted)
     cluster_.facts["pg2"].listeners.clear();
     ASSERT_TRUE(alert());
     EXPECT_TRUE(alert()->next.contains("howdahctl start PROJECT pg2 patroni")) << alert()->next.toStdString();
-    const ServiceOrder start{"pg2", Role::Postgres, true};
+    const ServiceOrder start{"pg2", ServiceId::Patroni, true};
     EXPECT_FALSE(forecast(start, cluster_.project, cluster_.status()).refused);
 }
 

@@ -23,7 +23,7 @@ ClusterStatus healthy()
 {
     ClusterStatus status;
     status.cluster = "demo";
-    status.units[Role::Postgres] = "patroni_demo.service";
+    status.patroniUnit = "patroni_demo.service";
     status.leader = "pg1";
     status.members = {{"pg1", "pg1", MemberRole::Leader, "running", 3, std::nullopt, false},
                       {"pg2", "pg2", MemberRole::Replica, "streaming", 3, 4096, false},

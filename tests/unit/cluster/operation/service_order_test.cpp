@@ -1,5 +1,6 @@
 #include "core/cluster/operation/operation.h"
 
+#include "core/project/availability/pooler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
@@ -26,35 +27,35 @@ protected:
 TEST_F(ServiceOrders, RunTheUnitOfTheHost)
 {
     const ClusterStatus status = cluster_.status();
-    const OperationCall call = callFor(ServiceOrder{"pg2", Role::Postgres, false}, status);
+    const OperationCall call = callFor(ServiceOrder{"pg2", ServiceId::Patroni, false}, status);
     EXPECT_EQ(call.member, "pg2");
     ASSERT_TRUE(call.command);
     EXPECT_EQ(call.command->display(), QStringLiteral("systemctl stop patroni_%1.service").arg(status.cluster));
-    EXPECT_EQ(callFor(ServiceOrder{"pg2", Role::Etcd, true}, status).command->display(),
+    EXPECT_EQ(callFor(ServiceOrder{"pg2", ServiceId::Etcd, true}, status).command->display(),
               "systemctl start etcd.service");
 }
 
 TEST_F(ServiceOrders, StoppingTheLeaderSaysWhoTakesOver)
 {
-    const OperationForecast forecast = seen({leader(), Role::Postgres, false});
+    const OperationForecast forecast = seen({leader(), ServiceId::Patroni, false});
     EXPECT_FALSE(forecast.refused);
     EXPECT_EQ(forecast.danger, 2);
     EXPECT_TRUE(forecast.peril.isNone());
-    EXPECT_NE(effects({leader(), Role::Postgres, false}).find("is promoted"), std::string::npos);
-    EXPECT_EQ(seen({replica(), Role::Postgres, false}).danger, 1);
+    EXPECT_NE(effects({leader(), ServiceId::Patroni, false}).find("is promoted"), std::string::npos);
+    EXPECT_EQ(seen({replica(), ServiceId::Patroni, false}).danger, 1);
 }
 
 TEST_F(ServiceOrders, AVoterLessIsToldInVotes)
 {
-    EXPECT_NE(effects({"pg2", Role::Etcd, false}).find("2 of 3 etcd members remain; quorum requires 2"),
+    EXPECT_NE(effects({"pg2", ServiceId::Etcd, false}).find("2 of 3 etcd members remain; quorum requires 2"),
               std::string::npos);
-    EXPECT_EQ(seen({"pg2", Role::Etcd, false}).danger, 1);
+    EXPECT_EQ(seen({"pg2", ServiceId::Etcd, false}).danger, 1);
     cluster_.facts["pg3"].etcdHealth.reset();
     cluster_.facts["pg3"].etcd.reset();
-    const OperationForecast last = seen({"pg2", Role::Etcd, false});
+    const OperationForecast last = seen({"pg2", ServiceId::Etcd, false});
     EXPECT_EQ(last.danger, 2);
     EXPECT_TRUE(last.effects.join(' ').contains("read-only")) << last.effects.join(' ').toStdString();
-    const OperationForecast silent = seen({"pg3", Role::Etcd, false});
+    const OperationForecast silent = seen({"pg3", ServiceId::Etcd, false});
     EXPECT_EQ(silent.danger, 1) << "it does not vote already";
     EXPECT_TRUE(silent.effects.first().startsWith("2 of 3 etcd members remain"))
         << silent.effects.first().toStdString();
@@ -62,19 +63,19 @@ TEST_F(ServiceOrders, AVoterLessIsToldInVotes)
 
 TEST_F(ServiceOrders, WhatRunsIsNotStartedAgain)
 {
-    EXPECT_TRUE(seen({"pg2", Role::Etcd, true}).refused);
+    EXPECT_TRUE(seen({"pg2", ServiceId::Etcd, true}).refused);
     cluster_.facts["pg2"].etcdHealth.reset();
     cluster_.facts["pg2"].etcd.reset();
-    EXPECT_FALSE(seen({"pg2", Role::Etcd, true}).refused);
-    EXPECT_FALSE(seen({"pg2", Role::Etcd, false}).refused) << "what hangs can be stopped";
+    EXPECT_FALSE(seen({"pg2", ServiceId::Etcd, true}).refused);
+    EXPECT_FALSE(seen({"pg2", ServiceId::Etcd, false}).refused) << "what hangs can be stopped";
 }
 
 TEST_F(ServiceOrders, OnlyWhatTheHostHasAndOnlyWhereItAnswers)
 {
-    EXPECT_TRUE(seen({"lb1", Role::Postgres, false}).refused);
-    EXPECT_TRUE(seen({"pg9", Role::Postgres, false}).refused);
+    EXPECT_TRUE(seen({"lb1", ServiceId::Patroni, false}).refused);
+    EXPECT_TRUE(seen({"pg9", ServiceId::Patroni, false}).refused);
     cluster_.lose("pg2");
-    const OperationForecast lost = seen({"pg2", Role::Postgres, false});
+    const OperationForecast lost = seen({"pg2", ServiceId::Patroni, false});
     ASSERT_TRUE(lost.refused);
     EXPECT_TRUE(lost.refused->what.contains("is not responding"));
 }
@@ -82,26 +83,44 @@ TEST_F(ServiceOrders, OnlyWhatTheHostHasAndOnlyWhereItAnswers)
 TEST_F(ServiceOrders, TheEndIsSeenInTheCluster)
 {
     const ClusterStatus before = cluster_.status();
-    const ServiceOrder stop{"pg2", Role::Etcd, false};
+    const ServiceOrder stop{"pg2", ServiceId::Etcd, false};
     EXPECT_FALSE(isSettled(stop, before, before));
     cluster_.facts["pg2"].etcdHealth.reset();
     cluster_.facts["pg2"].etcd.reset();
     EXPECT_TRUE(isSettled(stop, before, cluster_.status()));
-    EXPECT_FALSE(isSettled(ServiceOrder{"pg2", Role::Etcd, true}, before, cluster_.status()));
+    EXPECT_FALSE(isSettled(ServiceOrder{"pg2", ServiceId::Etcd, true}, before, cluster_.status()));
 }
 
 TEST_F(ServiceOrders, StoppingTheOnlyLoadBalancerIsDangerous)
 {
-    const OperationForecast forecast = seen({"lb1", Role::Haproxy, false});
+    const OperationForecast forecast = seen({"lb1", ServiceId::Haproxy, false});
     EXPECT_EQ(forecast.danger, 2);
     EXPECT_TRUE(forecast.effects.join(' ').contains("No other load balancer"));
+}
+
+TEST_F(ServiceOrders, AddressBothInstancesOfThePooler)
+{
+    const ServiceOrder stop{"lb1", ServiceId::PgBouncer, false};
+    const ServiceOrder start{"lb1", ServiceId::PgBouncer, true};
+    EXPECT_EQ(seen(stop).refused.value_or(Error()).code, "unknown-member");
+    cluster_.project.pooler.enabled = true;
+    const QStringList units = poolerUnits(cluster_.project);
+    cluster_.facts["lb1"].units[units.first()].active = "active";
+    const ClusterStatus half = cluster_.status();
+    EXPECT_EQ(callFor(stop, half).command->argv(), (QStringList{"systemctl", "stop"} + units));
+    EXPECT_EQ(seen(stop).danger, 2);
+    EXPECT_FALSE(isSettled(stop, half, half) || isSettled(start, half, half) || seen(start).refused);
+    cluster_.facts["lb1"].units[units.last()].active = "active";
+    EXPECT_TRUE(isSettled(start, half, cluster_.status()));
 }
 
 TEST_F(ServiceOrders, NeverStopAnotherClustersHaproxy)
 {
     const auto stopWith = [&](const QByteArray &config) {
         cluster_.facts["lb1"].files["/etc/haproxy/haproxy.cfg"].content = Secret(config);
-        return callFor(ServiceOrder{"lb1", Role::Haproxy, false}, cluster_.status()).command->display().toStdString();
+        return callFor(ServiceOrder{"lb1", ServiceId::Haproxy, false}, cluster_.status())
+            .command->display()
+            .toStdString();
     };
     EXPECT_EQ(stopWith("listen primary\n bind *:5000\n"), "systemctl stop haproxy.service") << "configured by hand";
     EXPECT_EQ(stopWith("listen web\n bind *:80\n"), "systemctl stop haproxy_demo.service");

@@ -180,7 +180,7 @@ TEST_F(Silences, AreOnlyAWarningIfTheMonitorHangs)
 TEST_F(Silences, AreOnlyForPlannedInterruptions)
 {
     for (const Operation &operation : std::vector<Operation>{Failover{"pg2"}, Reload{"pg2"}, Pause{}, Resume{},
-                                                             ServiceOrder{"pg2", Role::Postgres, true}})
+                                                             ServiceOrder{"pg2", ServiceId::Patroni, true}})
         EXPECT_FALSE(silenceOf(operation, project_, "pg1")) << operationName(operation).toStdString();
     EXPECT_EQ(silenceOf(Restart{"pg1"}, project_, "pg1").value().replica, "");
     EXPECT_EQ(silenceOf(Reinitialize{"pg2"}, project_, "pg1").value().replica, "pg2");

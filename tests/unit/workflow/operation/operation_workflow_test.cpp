@@ -240,7 +240,7 @@ TEST_F(Operations, AServiceIsStoppedByACommandOnItsHost)
     host("pg2").expect({.display = "systemctl stop patroni_demo.service",
                         .as = "root",
                         .answer = thenShow({{}, {.states = {{"pg2", "stopped"}}}})});
-    EXPECT_EQ(errorOf(operate(ServiceOrder{"pg2", Role::Postgres, false})), "");
+    EXPECT_EQ(errorOf(operate(ServiceOrder{"pg2", ServiceId::Patroni, false})), "");
     EXPECT_EQ(result().answer.answered, Answered::Done);
     EXPECT_TRUE(result().settled);
 }
@@ -252,7 +252,7 @@ TEST_F(Operations, AUnitThatDoesNotStartIsARefusal)
                         .as = "root",
                         .err = "Unit patroni_demo.service not found.",
                         .status = 5});
-    EXPECT_EQ(errorKindOf(operate(ServiceOrder{"pg2", Role::Postgres, true})), ErrorKind::Blocked);
+    EXPECT_EQ(errorKindOf(operate(ServiceOrder{"pg2", ServiceId::Patroni, true})), ErrorKind::Blocked);
     EXPECT_EQ(result().answer.answered, Answered::Refused);
     EXPECT_TRUE(result().answer.text.contains("not found"));
 }

@@ -42,9 +42,7 @@ std::vector<ReachPort> portsBetween(const Project &project, const HostKnowledge 
     const HostFacts unknown;
     std::vector<ReachPort> ports;
     for (const NeededPort &port : neededPorts(project, to, facts == nullptr ? unknown : *facts)) {
-        const bool concerns =
-            std::any_of(port.from.begin(), port.from.end(), [&](Role role) { return from.has(role); });
-        if (!concerns)
+        if (!isProbedFrom(port, project, from))
             continue;
         ReachPort needed{port.port, name(port.user), State::Waiting, Tr::tr("not tested"), {}};
         if (facts != nullptr && holderOf(port, project, *facts) == PortHolder::Foreign)

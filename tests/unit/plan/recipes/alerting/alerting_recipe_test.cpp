@@ -1,8 +1,8 @@
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 
 #include "core/monitoring/alertmanager_config.h"
-#include "core/monitoring/monitoring_names.h"
 #include "core/project/monitoring/monitoring.h"
+#include "core/project/monitoring/monitoring_names.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
