@@ -1,7 +1,5 @@
 #pragma once
 
-#include <QStringList>
-
 namespace howdah {
 
 /// Every alert has the labels `cluster` and `severity` (problem, warning or heartbeat), and the annotations `summary` and `next_step`.
@@ -11,12 +9,8 @@ namespace howdah {
 /// Always fires, with the severity "heartbeat".
 inline constexpr auto heartbeatAlert = "heartbeat";
 
-/// The alerts that a planned operation can trigger, if it keeps a service down for about a minute or longer (a reboot, a slow restart, a
-/// reinitialization). They resolve within `plannedAlertsLingerSeconds` of its end.
-///
-/// A switchover or rolling restart of normal length triggers none. The "failover" rule does not look at the timeline: it fires only if the
-/// previous leader was unreachable, or cut off from etcd, while it was the leader.
-[[nodiscard]] QStringList plannedOperationAlerts();
+/// The alerts of a planned operation resolve within this time of its end. A switchover or rolling restart of normal length triggers none: the
+/// "failover" rule fires only if the previous leader was unreachable, or cut off from etcd, while it was the leader.
 inline constexpr int plannedAlertsLingerSeconds = 90;
 
 } // namespace howdah

@@ -1,6 +1,7 @@
 #include "ui/monitor/monitor_page.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/alerts/alert_table.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/alerts/watch_panel.h"
@@ -312,22 +313,16 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
 {
     if (isResolvedByResume(alert, workspace_.monitor.status()))
         return actions_->pause;
-    switch (alert.kind) {
-    case AlertKind::NoLeader: return actions_->failover;
-    case AlertKind::SlotWithheld: return actions_->releaseSlot;
-    case AlertKind::DiskFilling: return actions_->keptCopies;
-    case AlertKind::ScheduledSwitchover: return actions_->cancelSwitchover;
-    case AlertKind::PendingRestart:
-    case AlertKind::OutdatedPostgres: return actions_->restart;
-    case AlertKind::Timeline:
-    case AlertKind::Ahead: return actions_->reinitialize;
-    case AlertKind::BackupMissing:
-    case AlertKind::BackupIncomplete:
-    case AlertKind::ArchiveGap:
-    case AlertKind::BackupOverdue: return actions_->backUp;
-    case AlertKind::RestoreTestFailed:
-    case AlertKind::RestoreTestSkipped:
-    case AlertKind::RestoreTestOverdue: return actions_->testRestore;
+    switch (definitionOf(alert.kind).action) {
+    case AlertAction::Failover: return actions_->failover;
+    case AlertAction::ReleaseSlot: return actions_->releaseSlot;
+    case AlertAction::KeptCopies: return actions_->keptCopies;
+    case AlertAction::CancelSwitchover: return actions_->cancelSwitchover;
+    case AlertAction::RollingRestart:
+    case AlertAction::Restart: return actions_->restart;
+    case AlertAction::Reinitialize: return actions_->reinitialize;
+    case AlertAction::Backup: return actions_->backUp;
+    case AlertAction::TestRestore: return actions_->testRestore;
     default: return nullptr;
     }
 }
@@ -336,9 +331,9 @@ void MonitorPage::goOut(const Alert &alert)
 {
     if (!alert.host.isEmpty())
         select(alert.host);
-    if (alert.kind == AlertKind::NotDeployed)
+    if (definitionOf(alert.kind).action == AlertAction::Review)
         Q_EMIT actions_->reviewRequested();
-    else if (alert.kind == AlertKind::PoolerWaiting)
+    else if (definitionOf(alert.kind).action == AlertAction::Activity)
         showTab(MonitorTabs::Activity);
     else if (QAction *action = wayOut(alert))
         actions_->trigger(action, alert.subject);

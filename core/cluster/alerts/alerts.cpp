@@ -85,4 +85,34 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
     return found;
 }
 
+QString name(AlertLevel level)
+{
+    switch (level) {
+    case AlertLevel::Problem: return QStringLiteral("problem");
+    case AlertLevel::Warning: return QStringLiteral("warning");
+    case AlertLevel::Unknown: return QStringLiteral("unknown");
+    case AlertLevel::Notice: break;
+    }
+    return QStringLiteral("notice");
+}
+
+bool isSame(const Alert &a, const Alert &b)
+{
+    return a.kind == b.kind && a.subject == b.subject;
+}
+
+QJsonArray toJson(const std::vector<Alert> &alerts)
+{
+    QJsonArray array;
+    for (const Alert &alert : alerts) {
+        QJsonObject object{{QStringLiteral("kind"), name(alert.kind)}, {QStringLiteral("level"), name(alert.level)},
+                           {QStringLiteral("what"), alert.what},       {QStringLiteral("cause"), alert.cause},
+                           {QStringLiteral("next"), alert.next},       {QStringLiteral("host"), alert.host}};
+        object.insert(QStringLiteral("since"),
+                      alert.orEarlier ? QJsonValue() : QJsonValue(alert.since.toString(Qt::ISODate)));
+        array.append(object);
+    }
+    return array;
+}
+
 } // namespace howdah

@@ -1,7 +1,6 @@
 #include "core/workflow/alerting/planned_silence.h"
 
-#include "core/cluster/alerts/alerts.h"
-#include "core/monitoring/alert_catalog.h"
+#include "core/cluster/alerts/alert_table.h"
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 
 namespace howdah {
@@ -39,11 +38,11 @@ std::optional<PlannedSilence> silenceOf(const Operation &operation, const Projec
 
 QStringList silencedAlerts(const PlannedSilence &silence)
 {
-    QStringList alerts = plannedOperationAlerts();
-    if (!silence.replica.isEmpty()) {
-        for (const AlertKind kind : {AlertKind::NoLeader, AlertKind::QuorumLost, AlertKind::QuorumWeak})
-            alerts.removeAll(name(kind));
-        alerts.removeAll(QLatin1String("no-synchronous-standby")); // in strict mode, commits are blocked
+    QStringList alerts;
+    for (const AlertDefinition &alert : alertDefinitions()) {
+        if (alert.silence == AlertSilence::InAllOperations
+            || (alert.silence == AlertSilence::InClusterOperations && silence.replica.isEmpty()))
+            alerts << QLatin1String(alert.name);
     }
     return alerts;
 }

@@ -1,5 +1,4 @@
-#include "core/cluster/alerts/alerts.h"
-#include "core/monitoring/alert_catalog.h"
+#include "core/cluster/alerts/alert_table.h"
 #include "core/monitoring/export.h"
 #include "core/monitoring/prometheus_files.h"
 #include "core/project/tls_names.h"
@@ -46,30 +45,37 @@ QStringList alertNames()
     return captures(QString::fromUtf8(alertRules(rulesSample(), true)), "- alert: (.+)");
 }
 
-TEST(PrometheusFiles, EverySilencedAlertIsARule)
+TEST(AlertTable, HasEveryKindAndSaysWhichAlertsAreRules)
 {
-    EXPECT_THAT(plannedOperationAlerts(), testing::IsSubsetOf(alertNames()));
+    for (int kind = 0; kind <= static_cast<int>(AlertKind::ScheduledSwitchover); ++kind)
+        EXPECT_EQ(
+            std::ranges::count(alertDefinitions(), std::optional(static_cast<AlertKind>(kind)), &AlertDefinition::kind),
+            1)
+            << kind;
+    QStringList rules;
+    for (const AlertDefinition &alert : alertDefinitions()) {
+        if (alert.whyNoRule == nullptr)
+            rules << alert.name;
+        else
+            EXPECT_EQ(alert.silence, AlertSilence::Never) << alert.name;
+    }
+    rules.sort();
+    EXPECT_EQ(rules.join(' ').toStdString(), alertNames().join(' ').toStdString());
 }
 
-TEST(PrometheusFiles, TheManualSaysOfEveryAlertWhetherItIsARule)
+TEST(AlertTable, AgreesWithTheManual)
 {
-    QStringList kinds;
-    for (int kind = 0; kind <= static_cast<int>(AlertKind::ScheduledSwitchover); ++kind)
-        kinds << name(static_cast<AlertKind>(kind));
-    const QStringList rules = alertNames();
-    QStringList documented;
+    QMap<QString, QString> entries;
     for (const QString &entry :
-         QString::fromUtf8(readAll(sourcePath("/resources/help/alerts.md"))).split("\n## ").mid(1)) {
-        documented << entry.section('\n', 0, 0);
-        const QString alert = documented.last();
-        const char *expected = !kinds.contains(alert)  ? "\n\nPrometheus only"
-                               : rules.contains(alert) ? "\n\nPrometheus: "
-                                                       : "\n\nNo Prometheus rule.";
-        EXPECT_THAT(entry.toStdString(), HasSubstr(expected));
-        EXPECT_TRUE(kinds.contains(alert) || rules.contains(alert)) << alert.toStdString();
+         QString::fromUtf8(readAll(sourcePath("/resources/help/alerts.md"))).split("\n## ").mid(1))
+        entries.insert(entry.section('\n', 0, 0), entry.simplified());
+    EXPECT_EQ(entries.size(), std::ssize(alertDefinitions()));
+    for (const AlertDefinition &alert : alertDefinitions()) {
+        const std::string expected = alert.whyNoRule != nullptr ? std::string("No Prometheus rule. ") + alert.whyNoRule
+                                     : alert.kind               ? "Prometheus: "
+                                                                : "Prometheus only";
+        EXPECT_THAT(entries.value(alert.name).toStdString(), HasSubstr(expected)) << alert.name;
     }
-    for (const QString &rule : rules)
-        EXPECT_EQ(documented.count(rule), 1) << rule.toStdString();
 }
 
 TEST(PrometheusFiles, NothingIsExpectedOfWhatTheProjectLacks)

@@ -1,5 +1,6 @@
 #include "ui/monitor/alerts/watch_panel.h"
 
+#include "core/cluster/alerts/alert_table.h"
 #include "ui/monitor/alerts/alert_model.h"
 #include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/alerts/event_model.h"
@@ -51,47 +52,24 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
 
 QString wayOutText(const Alert &alert)
 {
-    switch (alert.kind) {
-    case AlertKind::NotDeployed: return WatchPanel::tr("Go to Review");
-    case AlertKind::NoLeader: return WatchPanel::tr("Fail over…");
-    case AlertKind::Paused: return WatchPanel::tr("Resume failover…");
-    case AlertKind::ScheduledSwitchover: return WatchPanel::tr("Cancel switchover…");
-    case AlertKind::PendingRestart: return WatchPanel::tr("Rolling restart…");
-    case AlertKind::OutdatedPostgres: return WatchPanel::tr("Restart %1…").arg(alert.host);
-    case AlertKind::BackupMissing:
-    case AlertKind::BackupIncomplete:
-    case AlertKind::ArchiveGap:
-    case AlertKind::BackupOverdue: return WatchPanel::tr("Back up now…");
-    case AlertKind::RestoreTestFailed:
-    case AlertKind::RestoreTestSkipped:
-    case AlertKind::RestoreTestOverdue: return WatchPanel::tr("Test restore…");
-    case AlertKind::Timeline:
-    case AlertKind::Ahead: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);
-    case AlertKind::SlotWithheld: return WatchPanel::tr("Release slot…");
-    case AlertKind::PoolerWaiting: return WatchPanel::tr("Show activity");
-    case AlertKind::VirtualIpMissing:
-    case AlertKind::VirtualIpDuplicate: return WatchPanel::tr("Show logs");
-    case AlertKind::SubscriptionFailing:
-    case AlertKind::PoolerDown:
-    case AlertKind::PoolerPaused:
-    case AlertKind::KeepalivedDown:
-    case AlertKind::CommitsStalled:
-    case AlertKind::MemberStalled:
-    case AlertKind::PromotionStalled:
-    case AlertKind::MemberFenced:
-    case AlertKind::MemberMissing:
-    case AlertKind::MemberState:
-    case AlertKind::SecondWriter:
-    case AlertKind::DamagedData:
-    case AlertKind::NoConnections:
-    case AlertKind::PortTaken:
-    case AlertKind::EtcdAlarm:
-    case AlertKind::Archiving:
-    case AlertKind::Balancer:
-    case AlertKind::OutOfRotation:
-    case AlertKind::Lag: return WatchPanel::tr("Logs of %1").arg(alert.host);
-    default: return {};
+    switch (definitionOf(alert.kind).action) {
+    case AlertAction::Logs:
+        return alert.host.isEmpty() ? WatchPanel::tr("Show logs") : WatchPanel::tr("Logs of %1").arg(alert.host);
+    case AlertAction::Activity: return WatchPanel::tr("Show activity");
+    case AlertAction::Review: return WatchPanel::tr("Go to Review");
+    case AlertAction::Failover: return WatchPanel::tr("Fail over…");
+    case AlertAction::Resume: return WatchPanel::tr("Resume failover…");
+    case AlertAction::CancelSwitchover: return WatchPanel::tr("Cancel switchover…");
+    case AlertAction::RollingRestart: return WatchPanel::tr("Rolling restart…");
+    case AlertAction::Restart: return WatchPanel::tr("Restart %1…").arg(alert.host);
+    case AlertAction::Reinitialize: return WatchPanel::tr("Reinitialize %1…").arg(alert.host);
+    case AlertAction::ReleaseSlot: return WatchPanel::tr("Release slot…");
+    case AlertAction::Backup: return WatchPanel::tr("Back up now…");
+    case AlertAction::TestRestore: return WatchPanel::tr("Test restore…");
+    case AlertAction::KeptCopies: // only if the host has some
+    case AlertAction::None: break;
     }
+    return {};
 }
 
 WatchPanel::WatchPanel(QWidget *parent)
@@ -258,7 +236,8 @@ void WatchPanel::requestHelp()
 void WatchPanel::followAlert()
 {
     const MonitorFinding *finding = alerts_->at(alertTable_->currentIndex().row());
-    const bool hasCopies = finding != nullptr && monitor_ != nullptr && finding->alert.kind == AlertKind::DiskFilling
+    const bool hasCopies = finding != nullptr && monitor_ != nullptr
+                           && definitionOf(finding->alert.kind).action == AlertAction::KeptCopies
                            && !monitor_->facts().value(finding->alert.host).oldCopies.isEmpty();
     const QString text = finding == nullptr   ? QString()
                          : finding->resumable ? tr("Resume failover…")
