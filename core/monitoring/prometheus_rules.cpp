@@ -84,7 +84,7 @@ std::vector<RuleFields> backupDeadlines(const Project &project, const AlertLimit
                      {QStringLiteral("type"), isFull ? QStringLiteral("full") : QStringLiteral("any")},
                      {QStringLiteral("what"), isFull ? QStringLiteral("full backup") : QStringLiteral("backup")},
                      {QStringLiteral("option"), isFull ? QStringLiteral("full") : QStringLiteral("diff")},
-                     {QStringLiteral("seconds"), QString::number(*gap + limits.backupSlack)}});
+                     {QStringLiteral("seconds"), QString::number(*gap + limits.backupOverdueHours * 3600LL)}});
         };
         add(true, longestScheduleGap({repository.fullSchedule}));
         if (!repository.differentialSchedule.isEmpty())
@@ -160,47 +160,28 @@ std::vector<RuleFields> synchronousRule(const Project &project)
     return {fields};
 }
 
-RuleFields ruleThresholds(const Project &project, const AlertLimits &limits)
+RuleFields ruleThresholds(const Project &project)
 {
-    const auto seconds = [](qint64 milliseconds) { return QString::number(static_cast<double>(milliseconds) / 1000); };
     const qint64 ttl = project.patroni.ttl;
     // An election gets the ttl and 30 s, but a loss of write service is reported within two minutes with any ttl.
     constexpr qint64 longestElection = 60;
-    return {{QStringLiteral("interval"), QString::number(ruleIntervalSeconds)},
-            {QStringLiteral("ttl"), QString::number(ttl)},
-            {QStringLiteral("twice_ttl"), QString::number(2 * ttl)},
-            {QStringLiteral("leaderless"), QString::number(std::min(ttl + 30, longestElection))},
-            {QStringLiteral("maximum_lag"), QString::number(project.patroni.maximumLagOnFailover)},
-            {QStringLiteral("disk_warning"), QString::number(limits.diskWarning)},
-            {QStringLiteral("disk_problem"), QString::number(limits.diskProblem)},
-            {QStringLiteral("room_warning"), QString::number(limits.roomWarning)},
-            {QStringLiteral("room_problem"), QString::number(limits.roomProblem)},
-            {QStringLiteral("connections_warning"), QString::number(limits.connectionsWarning)},
-            {QStringLiteral("archiving_late"), QString::number(limits.archivingLate)},
-            {QStringLiteral("clock_warning"), seconds(limits.clockWarning)},
-            {QStringLiteral("clock_problem"), seconds(limits.clockProblem)},
-            {QStringLiteral("paused_minutes"), QString::number(limits.pausedLong / 60)},
-            {QStringLiteral("certificate_warning_days"), QString::number(limits.certificateWarning / secondsPerDay)},
-            {QStringLiteral("certificate_problem_days"), QString::number(limits.certificateProblem / secondsPerDay)},
-            {QStringLiteral("etcd_size"), QString::number(limits.etcdSize)},
-            {QStringLiteral("long_transaction"), QString::number(limits.longTransaction)},
-            {QStringLiteral("lock_wait"), QString::number(limits.lockWaitLong)},
-            {QStringLiteral("aged_warning"), QString::number(limits.agedWarning)},
-            {QStringLiteral("aged_problem"), QString::number(limits.agedProblem)},
-            {QStringLiteral("slot_retention"), QString::number(limits.slotRetention)},
-            {QStringLiteral("pooler_wait"), QString::number(limits.poolerWaitLong)},
-            {QStringLiteral("pooler_paused"), QString::number(limits.poolerPausedLong)},
-            {QStringLiteral("pooler_clients"), QString::number(limits.poolerClients)},
-            {QStringLiteral("restore_tests"), restoreTestDeadline(project)}};
+    RuleFields fields{{QStringLiteral("interval"), QString::number(ruleIntervalSeconds)},
+                      {QStringLiteral("ttl"), QString::number(ttl)},
+                      {QStringLiteral("twice_ttl"), QString::number(2 * ttl)},
+                      {QStringLiteral("leaderless"), QString::number(std::min(ttl + 30, longestElection))},
+                      {QStringLiteral("maximum_lag"), QString::number(project.patroni.maximumLagOnFailover)},
+                      {QStringLiteral("restore_tests"), restoreTestDeadline(project)}};
+    for (const AlertThreshold &threshold : alertThresholds())
+        fields.insert(QLatin1String(threshold.key), QString::number(project.thresholds.*threshold.value));
+    return fields;
 }
 
 } // namespace
 
 QByteArray alertRules(const Project &project, bool withMonitors)
 {
-    const AlertLimits limits;
     TemplateValues values;
-    values.text = ruleThresholds(project, limits);
+    values.text = ruleThresholds(project);
     values.text.insert(QStringLiteral("cluster"), project.cluster);
     values.text.insert(QStringLiteral("own"), QStringLiteral("{cluster=\"%1\"}").arg(project.cluster));
     const auto addSelector = [&](const QString &service) {
@@ -232,7 +213,7 @@ QByteArray alertRules(const Project &project, bool withMonitors)
                                          : ""));
     values.text.insert(QStringLiteral("written_mounts"), writtenMounts(project));
     values.lists.insert(QStringLiteral("synchronous"), synchronousRule(project));
-    values.lists.insert(QStringLiteral("backups"), backupDeadlines(project, limits));
+    values.lists.insert(QStringLiteral("backups"), backupDeadlines(project, project.thresholds));
     values.lists.insert(QStringLiteral("parts"), expectedCollectorParts(project));
     values.flags.insert(QStringLiteral("monitors"), withMonitors);
     values.flags.insert(QStringLiteral("pooler"), hasPooler(project));

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/project/monitoring/alert_limits.h"
+
 #include <QMap>
 #include <QString>
 #include <QStringList>
@@ -390,6 +392,7 @@ struct Project {
     QStringList acceptedWarnings; ///< rules of findings that the DBA has read and accepted
     MonitoringSettings monitoring{};
     PoolerSettings pooler{};
+    AlertLimits thresholds{};
     bool operator==(const Project &) const = default;
 
     [[nodiscard]] const Host *findHost(const QString &name) const;

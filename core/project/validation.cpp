@@ -15,10 +15,12 @@ namespace {
 qsizetype sectionOf(const Finding &finding)
 {
     static const QStringList sections{
-        QStringLiteral("id"),      QStringLiteral("cluster"),  QStringLiteral("ssh"),       QStringLiteral("hosts"),
-        QStringLiteral("os"),      QStringLiteral("disks"),    QStringLiteral("packages"),  QStringLiteral("postgres"),
-        QStringLiteral("patroni"), QStringLiteral("etcd"),     QStringLiteral("backup"),    QStringLiteral("haproxy"),
-        QStringLiteral("pooler"),  QStringLiteral("security"), QStringLiteral("monitoring")};
+        QStringLiteral("id"),        QStringLiteral("cluster"),  QStringLiteral("ssh"),
+        QStringLiteral("hosts"),     QStringLiteral("os"),       QStringLiteral("disks"),
+        QStringLiteral("packages"),  QStringLiteral("postgres"), QStringLiteral("patroni"),
+        QStringLiteral("etcd"),      QStringLiteral("backup"),   QStringLiteral("haproxy"),
+        QStringLiteral("pooler"),    QStringLiteral("security"), QStringLiteral("monitoring"),
+        QStringLiteral("thresholds")};
     static const QRegularExpression first(QStringLiteral(R"(\A[a-z]+)"));
     return sections.indexOf(first.match(finding.field).captured());
 }

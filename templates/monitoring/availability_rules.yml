@@ -48,8 +48,8 @@ groups:
       max by (cluster, host) (
         howdah_postgres_archive_waiting_files{{node}} > 0
         and (howdah_postgres_archive_failing{{node}} == 1
-          or howdah_postgres_archive_waiting_seconds{{node}} >= 900
-          or howdah_postgres_archive_waiting_seconds{{node}} >= {{archiving_late}} and howdah_postgres_archive_idle_seconds{{node}} >= {{archiving_late}}))
+          or howdah_postgres_archive_waiting_seconds{{node}} >= 900 >= {{archiving_seconds}}
+          or howdah_postgres_archive_waiting_seconds{{node}} >= {{archiving_seconds}} and howdah_postgres_archive_idle_seconds{{node}} >= {{archiving_seconds}}))
       and on (cluster, host) howdah:writer{{own}}
       or howdah:archiving_stopped{{own}} unless on (cluster) howdah:writer{{own}}
   - record: howdah:archive_waiting_seconds
@@ -74,9 +74,9 @@ groups:
     labels: {resource: inodes}
   - record: howdah:disk_full
     expr: |
-      howdah:disk_used_ratio{{own}} >= {{disk_problem}}
+      howdah:disk_used_ratio{{own}} >= {{disk_problem_percent}} / 100
       or (howdah:disk_used_ratio{cluster="{{cluster}}", resource="space"} >= 0.5
-        and ignoring (resource) howdah:disk_free_bytes{{own}} < {{room_problem}})
+        and ignoring (resource) howdah:disk_free_bytes{{own}} < {{disk_free_problem_mb}} * 2^20)
 
   # Hosts and members.
   - alert: host-not-reached
@@ -166,7 +166,7 @@ groups:
       summary: "PostgreSQL on [[ $labels.host ]] is running, but has accepted no new client connections for at least 30 seconds."
       next_step: "Run howdahctl status for the error. If all connection slots are in use, terminate idle sessions with howdahctl activity."
   - alert: connections-used
-    expr: max by (cluster, host) (howdah_postgres_connections{{node}} / howdah_postgres_connection_limit{{node}}) >= {{connections_warning}}
+    expr: max by (cluster, host) (howdah_postgres_connections{{node}} / howdah_postgres_connection_limit{{node}}) >= {{connections_percent}} / 100
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -187,14 +187,14 @@ groups:
       summary: "A changed setting on [[ $labels.host ]] has been waiting for a restart for at least 1 day."
       next_step: "Run howdahctl restart with --role any --pending at a convenient time."
   - alert: clock-skew
-    expr: max by (cluster, host) (abs(node_time_seconds{{node}} - timestamp(node_time_seconds{{node}}))) > {{clock_warning}}
+    expr: max by (cluster, host) (abs(node_time_seconds{{node}} - timestamp(node_time_seconds{{node}}))) > {{clock_warning_ms}} / 1000
     for: 5m
     labels: {severity: warning}
     annotations: &clock
       summary: "The clock of [[ $labels.host ]] differs from that of Prometheus by [[ $value | humanizeDuration ]]."
       next_step: "Check timedatectl on that host and on the Prometheus host, and set up time synchronization."
   - alert: clock-skew
-    expr: max by (cluster, host) (abs(node_time_seconds{{node}} - timestamp(node_time_seconds{{node}}))) > {{clock_problem}}
+    expr: max by (cluster, host) (abs(node_time_seconds{{node}} - timestamp(node_time_seconds{{node}}))) > {{clock_problem_ms}} / 1000
     for: 5m
     labels: {severity: problem}
     annotations: *clock
@@ -271,7 +271,7 @@ groups:
       next_step: "If it belongs to a member, deploy to recreate it. Otherwise, drop it and resynchronize its consumer."
   - alert: slot-retention
     expr: |
-      max by (cluster, host, slot) (howdah_postgres_slot_retained_bytes{{node}} >= {{slot_retention}}
+      max by (cluster, host, slot) (howdah_postgres_slot_retained_bytes{{node}} >= {{slot_retention_mb}} * 2^20
         and howdah_postgres_slot_active{job="{{cluster}}-node", slot!~"{{member_slots}}"} == 0)
       and on (cluster, host) howdah:writer{{own}}
     for: 5m
@@ -332,7 +332,7 @@ groups:
       summary: "Patroni on [[ $labels.host ]] has not reached etcd for at least 1 minute."
       next_step: "Check the etcd logs with howdahctl logs --of etcd, and the network between this host and the etcd hosts."
   - alert: etcd-size
-    expr: max by (cluster, host) (etcd_mvcc_db_total_size_in_bytes{{etcd}}) > {{etcd_size}}
+    expr: max by (cluster, host) (etcd_mvcc_db_total_size_in_bytes{{etcd}}) > {{etcd_size_mb}} * 2^20
     for: 5m
     labels: {severity: warning}
     annotations:

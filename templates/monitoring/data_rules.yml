@@ -10,7 +10,7 @@
       summary: "WAL archiving on [[ $labels.host ]] is failing or stalled. WAL files waiting: [[ $value ]]. These changes cannot be restored."
       next_step: "Check the repository, and the pgBackRest and PostgreSQL logs on that host. Do not delete files in pg_wal."
   - alert: archiving
-    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_late}}
+    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_seconds}}
     for: 1m
     labels: {severity: warning}
     annotations:
@@ -107,9 +107,9 @@
       next_step: "Free space or enlarge the disk; howdahctl status names likely causes. Do not delete files in pg_wal."
   - alert: disk-filling
     expr: |
-      howdah:disk_used_ratio{{own}} >= {{disk_warning}}
+      howdah:disk_used_ratio{{own}} >= {{disk_warning_percent}} / 100
       or (howdah:disk_used_ratio{cluster="{{cluster}}", resource="space"} >= 0.5
-        and ignoring (resource) howdah:disk_free_bytes{{own}} < {{room_warning}})
+        and ignoring (resource) howdah:disk_free_bytes{{own}} < {{disk_free_warning_mb}} * 2^20)
     for: 2m
     labels: {severity: warning}
     annotations: *disk
@@ -151,23 +151,23 @@
       max by (cluster, database) (howdah_postgres_xid_age{{node}} >= howdah_postgres_multixact_age{{node}} or howdah_postgres_multixact_age{{node}})
       or howdah:transaction_age{{own}} unless on (cluster) howdah_postgres_xid_age{{node}}
   - alert: transaction-numbers
-    expr: howdah:transaction_age{{own}} >= {{aged_warning}}
+    expr: howdah:transaction_age{{own}} >= {{xid_age_warning}}
     labels: {severity: warning}
     annotations: &wraparound
       summary: "Database [[ $labels.database ]] has a transaction ID or multixact age of [[ printf `%.0f` $value ]]. Writes stop at about 2.1 billion."
       next_step: "End old transactions, prepared transactions and unused slots, then run VACUUM (FREEZE) in that database."
   - alert: transaction-numbers
-    expr: howdah:transaction_age{{own}} >= {{aged_problem}}
+    expr: howdah:transaction_age{{own}} >= {{xid_age_problem}}
     labels: {severity: problem}
     annotations: *wraparound
   - alert: idle-transaction
-    expr: max by (cluster, host) (howdah_postgres_idle_transaction_seconds{{node}}) >= {{long_transaction}}
+    expr: max by (cluster, host) (howdah_postgres_idle_transaction_seconds{{node}}) >= {{idle_transaction_seconds}}
     labels: {severity: warning}
     annotations:
       summary: "A session on [[ $labels.host ]] has been idle in a transaction for [[ $value | humanizeDuration ]]."
       next_step: "End the transaction in the application, or terminate the session with howdahctl activity --terminate."
   - alert: lock-wait
-    expr: max by (cluster, host) (howdah_postgres_lock_wait_seconds{{node}}) >= {{lock_wait}}
+    expr: max by (cluster, host) (howdah_postgres_lock_wait_seconds{{node}}) >= {{lock_wait_seconds}}
     labels: {severity: warning}
     annotations:
       summary: "A session on [[ $labels.host ]] has been waiting for a lock for [[ $value | humanizeDuration ]]."

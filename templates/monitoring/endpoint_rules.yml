@@ -12,7 +12,7 @@
       summary: "PgBouncer on [[ $labels.host ]], port [[ $labels.port ]], has not responded for at least 1 minute."
       next_step: "Check its log with howdahctl logs --of pgbouncer, then deploy to start it."
   - alert: pooler-waiting
-    expr: max by (cluster, host, port) (howdah_pooler_wait_seconds{{node}} unless howdah_pooler_paused{{node}} == 1) >= {{pooler_wait}}
+    expr: max by (cluster, host, port) (howdah_pooler_wait_seconds{{node}} unless howdah_pooler_paused{{node}} == 1) >= {{pooler_wait_seconds}}
     for: 40s
     labels: {severity: warning}
     annotations:
@@ -20,15 +20,15 @@
       next_step: "Look for long transactions with howdahctl activity. If there are none, increase pooler.pool_size."
   - alert: pooler-paused
     expr: max by (cluster, host, port) (howdah_pooler_paused{{node}}) == 1
-    for: {{pooler_paused}}s
+    for: {{pooler_paused_seconds}}s
     labels: {severity: problem}
     annotations:
-      summary: "PgBouncer on [[ $labels.host ]], port [[ $labels.port ]], has been paused for at least {{pooler_paused}} seconds."
+      summary: "PgBouncer on [[ $labels.host ]], port [[ $labels.port ]], has been paused for at least {{pooler_paused_seconds}} seconds."
       next_step: "If no operation is running, run RESUME in PgBouncer's admin console."
   - alert: pooler-clients
     expr: |
       max by (cluster, host, port) (
-        (howdah_pooler_active_clients{{node}} + howdah_pooler_waiting_clients{{node}}) / howdah_pooler_max_clients{{node}}) >= {{pooler_clients}}
+        (howdah_pooler_active_clients{{node}} + howdah_pooler_waiting_clients{{node}}) / howdah_pooler_max_clients{{node}}) >= {{pooler_clients_percent}} / 100
     for: 2m
     labels: {severity: warning}
     annotations:

@@ -341,7 +341,7 @@ Step stepOf(const QString &field)
         return Step::Hosts;
     if (field.startsWith(QLatin1String("backup")))
         return Step::Backups;
-    if (field.startsWith(QLatin1String("monitoring")))
+    if (field.startsWith(QLatin1String("monitoring")) || field.startsWith(QLatin1String("thresholds")))
         return Step::Alerting;
     for (const char *network : {"haproxy", "pooler", "etcd", "security", "postgres.port", "patroni.rest_port"}) {
         if (field.startsWith(QLatin1String(network)))

@@ -183,11 +183,11 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
     // A full backup also does for a differential one that was due.
     for (const bool full : {true, false}) {
         const std::optional<QDateTime> when = due(full ? repository.fullSchedule : repository.differentialSchedule,
-                                                  sight.input.now.addSecs(-sight.limits.backupSlack));
+                                                  sight.input.now.addSecs(-sight.limits.backupOverdueHours * 3600LL));
         if (!when)
             continue;
         // The schedule is in the hosts' zone; half a day of slack covers that.
-        const qint64 earliest = when->toSecsSinceEpoch() - sight.limits.backupSlack;
+        const qint64 earliest = when->toSecsSinceEpoch() - sight.limits.backupOverdueHours * 3600LL;
         const bool made = std::any_of(backups.begin(), backups.end(), [&](const BackupStatus &backup) {
             return !backup.failed && backup.stopped >= earliest && (!full || backup.type == QLatin1String("full"));
         });

@@ -116,7 +116,7 @@ std::optional<Alert> notDeployed(const AlertInput &input)
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
 {
     const qint64 seconds = alert.since.secsTo(now);
-    if (seconds < limits.pausedLong)
+    if (seconds < limits.pausedMinutes * 60LL)
         return;
     alert.level = AlertLevel::Problem;
     alert.cause = AlertText::tr("paused for %1").arg(spanText(seconds));
@@ -219,7 +219,7 @@ void addVoter(const EtcdVoterStatus &voter, const AlertLimits &limits, std::vect
         alert.subject = alert.host = voter.host;
         found.push_back(alert);
     }
-    if (voter.size > limits.etcdSize) {
+    if (voter.size > (qint64{limits.etcdMegabytes} << 20)) {
         Alert alert = about(
             AlertKind::EtcdSize, AlertLevel::Warning,
             AlertText::tr("The etcd database on %1 has grown to %2; etcd rejects writes at its quota (default: 2 GiB).")

@@ -78,7 +78,7 @@ void addConnectionsOf(const AlertSight &sight, const MemberStatus &member, std::
     if (member.loginFault)
         addLoginFault(sight, member, found);
     if (!member.sessions || !member.maxSessions
-        || *member.sessions < sight.limits.connectionsWarning * *member.maxSessions)
+        || *member.sessions < sight.limits.connectionsPercent / 100.0 * *member.maxSessions)
         return;
     const LivePostgres live = sight.input.facts.value(member.name).live.value_or(LivePostgres());
     const QString what = member.isFull()

@@ -10,7 +10,7 @@ namespace {
 
 void addSequenceAlert(const AlertLimits &limits, const SequenceFact &sequence, std::vector<Alert> &found)
 {
-    if (sequence.used < limits.sequenceWarning)
+    if (sequence.used < limits.sequenceWarningPercent / 100.0)
         return;
     QString sql = QStringLiteral("ALTER SEQUENCE %1 AS bigint NO %2")
                       .arg(sequence.name, QLatin1String(sequence.descending ? "MINVALUE" : "MAXVALUE"));
@@ -19,12 +19,13 @@ void addSequenceAlert(const AlertLimits &limits, const SequenceFact &sequence, s
         sql.prepend(QStringLiteral("ALTER TABLE %1 ALTER %2 TYPE bigint; ").arg(sequence.table, sequence.column));
         next = AlertText::tr("Extend the range in that database; this locks and rewrites the table: %1.");
     }
-    found.push_back(alertOn({}, AlertKind::SequenceLimit,
-                            sequence.used < limits.sequenceProblem ? AlertLevel::Warning : AlertLevel::Problem,
-                            AlertText::tr("Sequence %1 in database %2 has used %3 % of its range.")
-                                .arg(sequence.name, sequence.database,
-                                     QString::number(static_cast<int>(std::min(sequence.used, 1.0) * 100))),
-                            AlertText::tr("inserts will fail when the sequence reaches its limit"), next.arg(sql)));
+    found.push_back(
+        alertOn({}, AlertKind::SequenceLimit,
+                sequence.used < limits.sequenceProblemPercent / 100.0 ? AlertLevel::Warning : AlertLevel::Problem,
+                AlertText::tr("Sequence %1 in database %2 has used %3 % of its range.")
+                    .arg(sequence.name, sequence.database,
+                         QString::number(static_cast<int>(std::min(sequence.used, 1.0) * 100))),
+                AlertText::tr("inserts will fail when the sequence reaches its limit"), next.arg(sql)));
     found.back().subject = sequence.database + QLatin1Char('/') + sequence.name;
 }
 

@@ -65,9 +65,11 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
 std::optional<AlertLevel> levelOfBytes(const Mount &mount, double used, const AlertLimits &limits)
 {
     const bool isHalf = used >= 0.5; // else it is small, and not full
-    if (used >= limits.diskProblem || (isHalf && mount.available < limits.roomProblem))
+    if (used >= limits.diskProblemPercent / 100.0
+        || (isHalf && mount.available < (qint64{limits.freeProblemMegabytes} << 20)))
         return AlertLevel::Problem;
-    if (used >= limits.diskWarning || (isHalf && mount.available < limits.roomWarning))
+    if (used >= limits.diskWarningPercent / 100.0
+        || (isHalf && mount.available < (qint64{limits.freeWarningMegabytes} << 20)))
         return AlertLevel::Warning;
     return std::nullopt;
 }
@@ -90,8 +92,8 @@ void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, s
             found.back().subject = host + mount.target;
         }
     }
-    if (mount.inodes > 0 && usedOf(mount.freeInodes, mount.inodes) >= limits.diskWarning) {
-        const bool isProblem = usedOf(mount.freeInodes, mount.inodes) >= limits.diskProblem;
+    if (mount.inodes > 0 && usedOf(mount.freeInodes, mount.inodes) >= limits.diskWarningPercent / 100.0) {
+        const bool isProblem = usedOf(mount.freeInodes, mount.inodes) >= limits.diskProblemPercent / 100.0;
         found.push_back(
             alertOn(host, AlertKind::DiskFilling, isProblem ? AlertLevel::Problem : AlertLevel::Warning,
                     AlertText::tr("%1: %2 has only %3 free inodes.").arg(host, mount.target).arg(mount.freeInodes),

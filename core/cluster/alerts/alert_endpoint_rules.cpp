@@ -44,7 +44,7 @@ void addPoolerFigureAlerts(const AlertSight &sight, const QString &host, int por
                 .arg(figures.waiting),
             AlertText::tr("Check Activity for long transactions. If there are none, increase pooler.pool_size.")));
     const int clients = figures.active + figures.waiting;
-    if (figures.maxClients > 0 && clients >= sight.limits.poolerClients * figures.maxClients)
+    if (figures.maxClients > 0 && clients >= sight.limits.poolerClientsPercent / 100.0 * figures.maxClients)
         found.push_back(alertOn(host, AlertKind::PoolerClients, AlertLevel::Warning,
                                 AlertText::tr("%1: PgBouncer on port %2 has %3 of at most %4 clients.")
                                     .arg(host, number, QString::number(clients), QString::number(figures.maxClients)),

@@ -87,11 +87,11 @@ void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
 {
     for (const CertificateStatus &certificate : sight.input.status.certificates) {
         const qint64 left = sight.input.now.secsTo(certificate.until);
-        if (left > sight.limits.certificateWarning)
+        if (left > sight.limits.certificateWarningDays * 86400LL)
             continue;
         Alert alert =
             alertOn(certificate.host, AlertKind::CertificateEnds,
-                    left < sight.limits.certificateProblem ? AlertLevel::Problem : AlertLevel::Warning,
+                    left < sight.limits.certificateProblemDays * 86400LL ? AlertLevel::Problem : AlertLevel::Warning,
                     left > 0 ? AlertText::tr("%1: certificate %2 expires in %3.")
                                    .arg(certificate.host, certificate.file, spanText(left))
                              : AlertText::tr("%1: certificate %2 has expired.").arg(certificate.host, certificate.file),

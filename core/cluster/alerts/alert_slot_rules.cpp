@@ -43,7 +43,8 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
                        dropSlotHint(host, slot.name));
     // A member that is down or lags has its own alert.
     const bool nearLimit = slot.safe && *slot.safe < slot.retained;
-    if (owner != members.end() || (!nearLimit && (slot.active || slot.retained < sight.limits.slotRetention)))
+    if (owner != members.end()
+        || (!nearLimit && (slot.active || slot.retained < (qint64{sight.limits.slotRetentionMegabytes} << 20))))
         return std::nullopt;
     return alertOn(host, AlertKind::SlotRetention, AlertLevel::Warning,
                    (slot.active ? AlertText::tr("%1: replication slot %2 retains %3 of WAL.")

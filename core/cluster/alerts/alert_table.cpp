@@ -111,7 +111,9 @@ const std::vector<AlertDefinition> &alertDefinitions()
 
 const AlertDefinition &definitionOf(AlertKind kind)
 {
-    return *std::ranges::find(alertDefinitions(), std::optional(kind), &AlertDefinition::kind);
+    const auto found = std::ranges::find(alertDefinitions(), std::optional(kind), &AlertDefinition::kind);
+    return found == alertDefinitions().end() ? alertDefinitions().front()
+                                             : *found; // a test requires a row for each kind
 }
 
 QString name(AlertKind kind)

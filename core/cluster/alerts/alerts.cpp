@@ -39,8 +39,9 @@ bool isHealthy(const ClusterStatus &status, const std::vector<Alert> &alerts)
            });
 }
 
-std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *before, const AlertLimits &limits)
+std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *before)
 {
+    const AlertLimits &limits = input.project.thresholds;
     std::vector<Alert> found;
     if (input.facts.isEmpty() && !input.failures.isEmpty()) {
         found.push_back(nobodyReached(input));

@@ -6,38 +6,6 @@
 
 namespace howdah {
 
-/// From when on something is worth a DBA's attention. The one place for these figures; lag has its own in the project
-/// (maximum_lag_on_failover), as Patroni itself acts on that.
-struct AlertLimits {
-    double diskWarning = 0.90; ///< of a filesystem's bytes, or of the files that it has room for
-    double diskProblem = 0.97;
-    qint64 roomWarning = 1LL << 30;   ///< bytes: a small disk that is more than half full is close to its end sooner
-    qint64 roomProblem = 128LL << 20; ///< etcd takes 64 MiB at a time
-    double connectionsWarning = 0.90; ///< of those that clients may have
-    qint64 archivingLate = 2LL * 60;  ///< seconds that a WAL file waits to be archived
-    qint64 clockWarning = 500;        ///< milliseconds between a host and this computer
-    qint64 clockProblem = 5000;
-    qint64 pausedLong = 30LL * 60;            ///< seconds
-    qint64 backupSlack = 12LL * 3600;         ///< seconds after a backup was due
-    qint64 certificateWarning = 30LL * 86400; ///< seconds to its end
-    qint64 certificateProblem = 7LL * 86400;
-    qint64 etcdSize = 1536LL * 1024 * 1024; ///< bytes; etcd stops writing at 2 GiB unless told otherwise
-    qint64 longTransaction = 10LL * 60;     ///< seconds: a likely cause of lag; a warning if the session is idle
-    /// Transactions since a database's oldest row that is not frozen. autovacuum begins at 200 million, and leaves all else aside at 1,600
-    /// million; at some 2,144 million PostgreSQL takes no more writes.
-    qint64 agedWarning = 1'000'000'000;
-    qint64 agedProblem = 1'600'000'000;
-    qint64 horizonAge = 50'000'000;   ///< transactions
-    qint64 preparedLong = 60;         ///< seconds
-    qint64 lockWaitLong = 5LL * 60;   ///< seconds
-    qint64 slotRetention = 1LL << 30; ///< bytes of WAL that an inactive slot retains
-    double sequenceWarning = 0.85;    ///< of a sequence's range
-    double sequenceProblem = 0.95;
-    qint64 poolerWaitLong = 15;   ///< seconds that a client waits for a server connection
-    qint64 poolerPausedLong = 60; ///< seconds
-    double poolerClients = 0.90;  ///< of max_client_conn
-};
-
 enum class AlertLevel {
     Problem, ///< the service is interrupted, or data is in danger
     Warning, ///< the next mishap would be one too many
@@ -158,8 +126,7 @@ struct AlertInput {
 };
 
 /// Everything worth telling, worst first. What goes on from the look before keeps the time since when; null: this is the first look. Pure.
-[[nodiscard]] std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *before = nullptr,
-                                          const AlertLimits &limits = {});
+[[nodiscard]] std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *before = nullptr);
 
 /// Does the cluster serve as it should, without a problem of any kind?
 [[nodiscard]] bool isHealthy(const ClusterStatus &status, const std::vector<Alert> &alerts);

@@ -92,7 +92,7 @@ QString backupAgeThreshold(const Project &project, const AlertLimits &limits)
         const qint64 between = mostDaysBetween(schedule);
         days = std::min(days.value_or(between), between);
     }
-    return days ? QString::number(*days * nagiosDay + limits.backupSlack) : QString();
+    return days ? QString::number(*days * nagiosDay + limits.backupOverdueHours * 3600LL) : QString();
 }
 
 /// The worst figures of all poolers that answered.
@@ -116,7 +116,7 @@ QStringList poolerPerformanceData(const ClusterStatus &status, const AlertLimits
     return {QStringLiteral("pooler_waiting=%1;;;0").arg(*waiting),
             QStringLiteral("pooler_wait=%1ms;%2;;0").arg(wait).arg(limits.poolerWaitLong * 1000),
             QStringLiteral("pooler_clients=%1").arg(percent) + QLatin1Char('%')
-                + QStringLiteral(";%1;;0;100").arg(qRound(limits.poolerClients * 100))};
+                + QStringLiteral(";%1;;0;100").arg(limits.poolerClientsPercent)};
 }
 
 /// label=value[unit];warning;critical;minimum;maximum. A threshold "N:" alerts below N.
@@ -128,7 +128,6 @@ QString performanceData(const AlertInput &input, const AlertLimits &limits)
         if (value)
             data << QLatin1String(label) + QLatin1Char('=') + QString::number(*value) + rest;
     };
-    const auto percent = [](double share) { return QString::number(qRound(share * 100)); };
     const WorstFigures worst = worstFigures(input);
 
     add("members",
@@ -141,18 +140,16 @@ QString performanceData(const AlertInput &input, const AlertLimits &limits)
     add("lag", worst.lag, QStringLiteral("B;%1;;0").arg(status.patroni.maximumLagOnFailover));
     add("disk", worst.diskPercent,
         QLatin1Char('%')
-            + QStringLiteral(";%1;%2;0;100").arg(percent(limits.diskWarning), percent(limits.diskProblem)));
+            + QStringLiteral(";%1;%2;0;100").arg(limits.diskWarningPercent).arg(limits.diskProblemPercent));
     add("connections", worst.connectionsPercent,
-        QLatin1Char('%') + QStringLiteral(";%1;99;0;100").arg(percent(limits.connectionsWarning)));
+        QLatin1Char('%') + QStringLiteral(";%1;99;0;100").arg(limits.connectionsPercent));
     if (worst.lastBackup)
         add("backup_age", std::max<qint64>(input.now.toSecsSinceEpoch() - *worst.lastBackup, 0),
             QStringLiteral("s;%1;;0").arg(backupAgeThreshold(input.project, limits)));
     add("archive_wait", worst.archiveWait, QStringLiteral("s;%1;;0").arg(limits.archivingLate));
     if (!status.certificates.empty())
         add("certificate_days", input.now.secsTo(status.certificates.front().until) / nagiosDay,
-            QStringLiteral(";%1:;%2:")
-                .arg(limits.certificateWarning / nagiosDay)
-                .arg(limits.certificateProblem / nagiosDay));
+            QStringLiteral(";%1:;%2:").arg(limits.certificateWarningDays).arg(limits.certificateProblemDays));
     data << poolerPerformanceData(status, limits);
     const auto knowsHolder = [](const BalancerStatus &one) { return one.virtualIp && one.virtualIp->held.has_value(); };
     if (std::ranges::any_of(status.balancers, knowsHolder))
@@ -162,7 +159,7 @@ QString performanceData(const AlertInput &input, const AlertLimits &limits)
 
 } // namespace
 
-NagiosResult nagiosResult(const AlertInput &input, const std::vector<Alert> &alerts, const AlertLimits &limits)
+NagiosResult nagiosResult(const AlertInput &input, const std::vector<Alert> &alerts)
 {
     const NagiosState state = nagiosStateOf(input.status, alerts);
     QStringList parts;
@@ -178,7 +175,7 @@ NagiosResult nagiosResult(const AlertInput &input, const std::vector<Alert> &ale
     if (std::ssize(alerts) > shown)
         parts << QStringLiteral("(%1 more)").arg(std::ssize(alerts) - shown);
     return {state, nagiosText(state, input.project.cluster + QLatin1String(": ") + parts.join(QLatin1Char(' ')))
-                       + QLatin1String(" | ") + performanceData(input, limits)};
+                       + QLatin1String(" | ") + performanceData(input, input.project.thresholds)};
 }
 
 NagiosResult nagiosFailure(const Error &error)

@@ -14,8 +14,7 @@ struct NagiosResult {
 };
 
 /// `alerts` are those of alertsOf(), worst first.
-[[nodiscard]] NagiosResult nagiosResult(const AlertInput &input, const std::vector<Alert> &alerts,
-                                        const AlertLimits &limits = {});
+[[nodiscard]] NagiosResult nagiosResult(const AlertInput &input, const std::vector<Alert> &alerts);
 
 /// The check itself failed.
 [[nodiscard]] NagiosResult nagiosFailure(const Error &error);

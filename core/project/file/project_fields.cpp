@@ -369,6 +369,14 @@ Fields fieldsOf(MonitoringSettings &monitoring)
     };
 }
 
+Fields fieldsOf(AlertLimits &limits)
+{
+    Fields fields;
+    for (const AlertThreshold &one : alertThresholds())
+        fields.push_back({one.key, Field::Bounded{&(limits.*one.value), one.minimum, one.maximum}});
+    return fields;
+}
+
 } // namespace
 
 Fields projectFields(Project &project, int &format)
@@ -390,6 +398,7 @@ Fields projectFields(Project &project, int &format)
         {"pooler", fieldsOf(project.pooler)},
         {"security", fieldsOf(project.security)},
         {"monitoring", fieldsOf(project.monitoring)},
+        {"thresholds", fieldsOf(project.thresholds)},
         {"accepted_warnings", &project.acceptedWarnings},
     };
 }

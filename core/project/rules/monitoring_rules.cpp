@@ -4,6 +4,8 @@
 
 #include <QRegularExpression>
 
+#include <algorithm>
+
 namespace howdah::rules {
 
 namespace {
@@ -76,12 +78,30 @@ void checkMetricsRetention(const MonitoringSettings &monitoring, Findings &findi
                          Text::tr("Use at least 256 MB."));
 }
 
+/// `status` would report the problem only together with the warning.
+void checkThresholdOrder(const AlertLimits &limits, Findings &findings)
+{
+    const AlertLimits standard;
+    for (const AlertThreshold &warning : alertThresholds()) {
+        const QString key =
+            QString::fromLatin1(warning.key).replace(QLatin1String("_warning"), QLatin1String("_problem"));
+        const auto problem = std::ranges::find_if(
+            alertThresholds(), [&](const AlertThreshold &one) { return key == QLatin1String(one.key); });
+        const int order = standard.*warning.value < standard.*problem->value ? 1 : -1;
+        if (order * limits.*warning.value > order * limits.*problem->value)
+            findings.problem("threshold-order", QStringLiteral("thresholds.") + QLatin1String(warning.key),
+                             Text::tr("this warning would be raised later than its problem, %1").arg(key),
+                             Text::tr("Change both thresholds."));
+    }
+}
+
 } // namespace
 
 void checkMonitoring(const Project &project, Findings &findings)
 {
     const MonitoringSettings &monitoring = project.monitoring;
     checkScrapers(monitoring.scrapers, findings);
+    checkThresholdOrder(project.thresholds, findings);
     if (!monitoring.prometheus) {
         if (hasReceiver(monitoring) || monitoring.heartbeat)
             findings.warning("alerting-off", QStringLiteral("monitoring.prometheus"),

@@ -4,7 +4,7 @@
 
 namespace howdah {
 
-/// What a workflow silences on the monitor hosts. By default: plannedOperationAlerts() of all hosts, for the length of the run.
+/// What a workflow silences on the monitor hosts. By default: silencedAlerts() of all hosts, for the length of the run.
 struct PlannedSilence {
     /// Only this replica is interrupted, so the alerts of other hosts and the loss of write service are still notified.
     QString replica{};

@@ -8,6 +8,7 @@
 
 #include <QFile>
 #include <QProcess>
+#include <QRegularExpression>
 #include <QTemporaryDir>
 
 namespace howdah::test::usage_test {
@@ -113,7 +114,7 @@ TEST_F(Usage, EachCommandHasExamplesThatTheParserAccepts)
         const QString command = QString::fromStdString(name);
         const QStringList examples = QString::fromUtf8(runHowdahctl(folder_.path(), {command, "--help"}).out)
                                          .split('\n')
-                                         .filter("  howdahctl " + command + ' ');
+                                         .filter(QRegularExpression("^  howdahctl " + command + "( |$)"));
         EXPECT_FALSE(examples.isEmpty()) << name;
         for (const QString &example : examples) {
             // The parser reports an unknown argument last, so the command is checked but never runs.

@@ -113,6 +113,16 @@ TEST(PrometheusFiles, BackupsAreOverdueTwelveHoursAfterTheLongestGap)
     EXPECT_THAT(rulesOf(project), Not(HasSubstr("backup-overdue"))) << "its gaps are not known";
 }
 
+TEST(PrometheusFiles, EveryThresholdChangesTheRules)
+{
+    const std::string standard = rulesOf(rulesSample());
+    for (const AlertThreshold &threshold : alertThresholds()) {
+        Project project = rulesSample();
+        project.thresholds.*threshold.value += 1;
+        EXPECT_TRUE(rulesOf(project) != standard) << threshold.key;
+    }
+}
+
 TEST(PrometheusFiles, APathStaysInsideItsPattern)
 {
     Project project = rulesSample();

@@ -13,6 +13,7 @@
 #include "ui/wizard/alerting/alerting_meaning.h"
 #include "ui/wizard/alerting/test_alert_view.h"
 
+#include <QCoreApplication>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -58,6 +59,7 @@ AlertingPage::AlertingPage(Workspace &workspace, QWidget *parent)
     addEmail();
     addOtherReceivers();
     addAdvanced();
+    addThresholds();
     testCard_->body()->addWidget(new TestAlertView(workspace.document, *testAlert_));
     addSide(testCard_);
     addSide(meaning_);
@@ -186,6 +188,24 @@ void AlertingPage::addAdvanced()
     addPort("ports.alertmanager", tr("Alertmanager port"), &MonitoringPorts::alertmanager);
 }
 
+void AlertingPage::addThresholds()
+{
+    Form *form = advanced(tr("Thresholds"));
+    for (const AlertThreshold &threshold : alertThresholds()) {
+        const QString key = QStringLiteral("thresholds.") + QLatin1String(threshold.key);
+        const QString label = QCoreApplication::translate("howdah::Alerts", threshold.label);
+        auto *box = new QSpinBox;
+        box->setRange(threshold.minimum, threshold.maximum);
+        box->setGroupSeparatorShown(true);
+        box->setMaximumWidth(160);
+        form->addField(key, label, box);
+        bindings_->bind(
+            box, key, tr("Change alerting: %1").arg(label), [value = threshold.value](auto &project) -> auto & {
+                return project.thresholds.*value;
+            });
+    }
+}
+
 void AlertingPage::follow()
 {
     showFields();
@@ -221,7 +241,7 @@ void AlertingPage::showFields()
         receivers_->setFieldVisible(QLatin1String(name), visible);
     receivers_->parentWidget()->setVisible(notifies);
     testCard_->setVisible(deploys);
-    setAdvancedVisible(deploys || own);
+    setTopicVisible(ports_, deploys || own);
     setTopicVisible(server_, deploys);
     setTopicVisible(tls_, deploys);
 }

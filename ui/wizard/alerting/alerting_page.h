@@ -36,6 +36,7 @@ private:
     void addEmail();
     void addOtherReceivers();
     void addAdvanced();
+    void addThresholds();
     void follow();
     void showFields();
     void showMessages();

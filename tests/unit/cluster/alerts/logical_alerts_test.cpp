@@ -76,6 +76,15 @@ TEST(LogicalAlerts, AReplicaNeedsAUsableCopyOfEachDeclaredSlot)
     EXPECT_EQ(losses({"pg3"}), 1U);
 }
 
+TEST(LogicalAlerts, TheProjectSetsTheThresholdOfAnInactiveSlot)
+{
+    LiveCluster cluster;
+    cluster.facts["pg1"].live->risks.replicationSlots = {{.name = "cdc", .retained = 100 << 20}};
+    EXPECT_FALSE(cluster.alert(AlertKind::SlotRetention));
+    cluster.project.thresholds.slotRetentionMegabytes = 100;
+    EXPECT_TRUE(cluster.alert(AlertKind::SlotRetention));
+}
+
 TEST(LogicalEffects, AFailoverARestoreAndACloneNameEveryObject)
 {
     const LogicalReplication logical{.present = {{"adhoc", "app"}, {"cdc", "app"}},

@@ -33,7 +33,8 @@ TEST(JournalLine, units_by_role)
     project.cluster = "prod";
     Host host;
     host.roles = {Role::Postgres, Role::Etcd};
-    EXPECT_EQ(clusterUnits(project, host), (QStringList{"patroni_prod.service", "etcd.service"}));
+    EXPECT_EQ(clusterUnits(project, host),
+              (QStringList{"patroni_prod.service", "etcd.service", "member_check_prod.service"}));
 }
 
 TEST(JournalLine, are_read_to_the_end_of_a_millisecond)

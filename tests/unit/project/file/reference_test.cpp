@@ -44,6 +44,7 @@ TEST(ProjectReference, ShowsTheDefaults)
     EXPECT_EQ(read->backup, usual.backup);
     EXPECT_EQ(read->haproxy, usual.haproxy);
     EXPECT_EQ(read->security, usual.security);
+    EXPECT_EQ(read->thresholds, usual.thresholds);
     EXPECT_EQ(read->acceptedWarnings, usual.acceptedWarnings);
 }
 
@@ -58,6 +59,8 @@ TEST(ProjectReference, NamesEveryKey)
         EXPECT_TRUE(page.contains(QRegularExpression(QStringLiteral("\\b%1: ?").arg(name)))) << name.toStdString();
     }
     EXPECT_GT(keys, 80);
+    for (const AlertThreshold &threshold : alertThresholds())
+        EXPECT_TRUE(page.contains(QLatin1String(threshold.key))) << threshold.key;
 }
 
 } // namespace

@@ -256,7 +256,7 @@ TEST_F(Monitor, ServicesOfAHostAreOfferedByItsRoles)
     ui::ServiceDialog member(*workspace_, "pg2");
     member.setAttribute(Qt::WA_DeleteOnClose, false);
     member.show();
-    EXPECT_EQ(member.findChild<QComboBox *>()->count(), 2);
+    EXPECT_EQ(member.findChild<QComboBox *>()->count(), 3);
     for (QRadioButton *order : member.findChildren<QRadioButton *>()) {
         if (order->text().remove('&') == QLatin1String("Start"))
             order->click();
