@@ -1,4 +1,4 @@
-"""The order of a table or database recovery, which core/workflow/extract/extract_workflow.cpp builds."""
+"""The order of a table or database recovery, which core/workflow/restore/table/extract_workflow.cpp builds."""
 
 from typing import Dict
 

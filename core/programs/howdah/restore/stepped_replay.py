@@ -18,6 +18,7 @@ from howdah.server.member import MEMBER, program, psql
 from howdah.server.private import Server
 
 MOST_REQUESTS = 100  # for one segment within a step; the server asks again and again at a record that it cannot read
+STALLED_SECONDS = 1800  # without a replayed record or a request for WAL
 LIMITS = {"max_connections": "max_connections", "max_wal_senders": "max_wal_senders", "max_worker_processes": "max_worker_processes",
           "max_prepared_transactions": "max_prepared_xacts", "max_locks_per_transaction": "max_locks_per_xact"}  # and their names in pg_control
 
@@ -29,7 +30,7 @@ class SteppedReplay:
         self.is_own = int(backup["archive"]["start"][:8], 16) == timeline  # its history file may predate the archive
         self.socket = archive.scratch
         self.server: Optional[Server] = None
-        self.segment, self.content = "", b""
+        self.segment, self.content, self.replayed = "", b"", 0
         write_synced(MEMBER.copy + "/standby.signal", b"")
 
     def start(self) -> Server:
@@ -68,16 +69,23 @@ class SteppedReplay:
         if self.server.redirects:
             self.server.redirects.correct_links()
         replayed = values_of(psql(self.socket, "SELECT pg_last_wal_replay_lsn()").stdout)
-        return bool(replayed and replayed[0]) and parse_lsn(replayed[0]) > record
+        self.replayed = parse_lsn(replayed[0]) if replayed and replayed[0] else 0
+        return self.replayed > record
 
     def advance(self, record: int, end: int) -> None:
         """Replays through the record that starts at this LSN. No byte from `end` on is supplied."""
         self.supply(end)
+        progress, deadline = (0, 0), time.monotonic() + STALLED_SECONDS
         while not self.has_replayed(record):
             with open(self.socket + "/requests") as file:
-                for segment, requests in collections.Counter(file.read().split()).most_common(1):
-                    if requests > MOST_REQUESTS and not self.has_replayed(record):
-                        raise Stop("extract-drop-unreadable", segment)
+                requested = file.read().split()
+            for segment, requests in collections.Counter(requested).most_common(1):
+                if requests > MOST_REQUESTS and not self.has_replayed(record):
+                    raise Stop("extract-drop-unreadable", segment)
+            if (self.replayed, len(requested)) != progress:
+                progress, deadline = (self.replayed, len(requested)), time.monotonic() + STALLED_SECONDS
+            elif time.monotonic() > deadline:
+                sys.exit("WAL replay on %s has made no progress for %d s; check the disk and the repository" % (MEMBER.copy, STALLED_SECONDS))
             time.sleep(0.03)
 
     def stop(self) -> None:

@@ -1,4 +1,4 @@
-"""The order of a restore test, which core/plan/restore_test/restore_test_files.cpp adds to that of a restore."""
+"""The order of a restore test, which core/plan/restore/restore_test_files.cpp adds to that of a restore."""
 
 from typing import Dict, List
 

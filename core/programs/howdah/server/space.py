@@ -10,7 +10,7 @@ from howdah.server.member import MEMBER
 
 
 def reserve_of(size: int) -> int:
-    """The bytes that stay free on a filesystem of this size. core/recovery/restore_space.cpp plans with the same figure."""
+    """The bytes that stay free on a filesystem of this size. restore_space.cpp plans with the same figure."""
     return min(max(size // 20, 64 << 20), 4 << 30)
 
 

@@ -7,7 +7,7 @@ the WAL, so "rsync --size-only", which pg_upgrade's manual describes, would send
 import os
 import re
 import sys
-from typing import Dict, Iterator, List, Tuple
+from typing import Callable, Dict, Iterator, List, Tuple
 
 from howdah.server.layout import links_of
 from howdah.server.member import MEMBER
@@ -43,8 +43,11 @@ def old_relation_files() -> Iterator[Tuple[str, os.stat_result]]:
 class NewFiles:
     """Divides the leader's new data directory into what must be sent, and what a replica links."""
 
-    def __init__(self) -> None:
-        old = {(status.st_dev, status.st_ino): name for name, status in old_relation_files()}
+    def __init__(self, after_each_file: Callable[[], None] = lambda: None) -> None:
+        old = {}
+        for name, status in old_relation_files():
+            old[status.st_dev, status.st_ino] = name
+            after_each_file()
         self.names: Dict[str, List[str]] = {}  # by part
         self.relations: Dict[str, str] = {}  # the new path of each, by its old one
         self.size = 0  # of the files to send
@@ -52,6 +55,7 @@ class NewFiles:
             skipped = "(old-version|pg_wal)$|pg_(tblspc|replslot)/" if not part else "PG_%d_" % UPGRADE.old_version
             names = self.names.setdefault(part, [])
             for name, status in entries_below(MEMBER.copy + "/" + part, skipped):
+                after_each_file()
                 source = old.get((status.st_dev, status.st_ino))
                 if source:
                     self.relations[relation_of(source)] = relation_of(part + name)

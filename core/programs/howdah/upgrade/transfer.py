@@ -70,14 +70,20 @@ def send(scratch: str) -> None:
     prepare_client(scratch)
     for name in ("position", "complete"):
         write_synced(scratch + "/" + name, stop_position().encode())
-    with concurrent.futures.ThreadPoolExecutor(len(TRANSFER.replicas)) as pool:
-        scan = pool.submit(NewFiles)
-        while concurrent.futures.wait([scan], PATIENCE / 3).not_done:  # a replica stops waiting for a silent leader
+    last_contact = time.monotonic()
+
+    def keep_replicas_waiting() -> None:
+        """A replica stops waiting for a silent leader, so a scan that hangs fails the transfer."""
+        nonlocal last_contact
+        if time.monotonic() - last_contact > PATIENCE / 6:
             for address in TRANSFER.replicas.values():
                 with contextlib.suppress(OSError):
                     connect_to_replica(address).close()
-        files = scan.result()
-        write_synced(scratch + "/relations", json.dumps(files.relations).encode())
+            last_contact = time.monotonic()
+
+    files = NewFiles(keep_replicas_waiting)
+    write_synced(scratch + "/relations", json.dumps(files.relations).encode())
+    with concurrent.futures.ThreadPoolExecutor(len(TRANSFER.replicas)) as pool:
         for transfer in [pool.submit(send_to_replica, name, address, files, scratch) for name, address in TRANSFER.replicas.items()]:
             transfer.result()
 
