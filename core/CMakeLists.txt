@@ -48,7 +48,7 @@ qt_add_resources(howdah_render templates PREFIX /templates BASE "${CMAKE_SOURCE_
 qt_add_resources(howdah_project parameters PREFIX /parameters BASE "${CMAKE_CURRENT_SOURCE_DIR}/project" FILES "${CMAKE_CURRENT_SOURCE_DIR}/project/parameters.txt")
 
 # So are the scripts that run on hosts, each by its file name. The modules of the Python package keep their path.
-file(GLOB_RECURSE host_scripts CONFIGURE_DEPENDS *.sh *.py *.pl)
+file(GLOB_RECURSE host_scripts CONFIGURE_DEPENDS *.sh *.py *.pl *.sql)
 foreach(script IN LISTS host_scripts)
     cmake_path(GET script FILENAME alias)
     if(script MATCHES "/core/programs/(howdah/.*)")

@@ -18,9 +18,7 @@ export PGPASSFILE="$directory/pgpass" PGCONNECT_TIMEOUT=3 LC_ALL=C.UTF-8
 [ -z "$authority" ] || export PGSSLMODE="${7:-verify-ca}" PGSSLROOTCERT="$authority"
 # What comes by stdin is run by the leader itself: in no log, and without waiting for a replica.
 here() {
-    { echo "SET log_statement = 'none'; SET log_min_duration_statement = -1; SET log_min_error_statement = 'panic';
-        SET pg_stat_statements.track_utility = off; SET synchronous_commit = local; SET client_min_messages = warning;"; cat; } |
-        run_psql -U postgres
+    { echo "$(cat core/tools/scripts/unlogged_statements.sql)" 'SET client_min_messages = warning;' && cat; } | run_psql -U postgres
 }
 trap 'echo "DROP ROLE IF EXISTS howdah_proof" | here; rm -rf "$directory"' EXIT
 trap 'exit 1' HUP INT TERM PIPE # which would end dash without the other

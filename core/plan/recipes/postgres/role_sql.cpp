@@ -5,6 +5,7 @@
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/stored_password.h"
+#include "core/tools/host_script.h"
 #include "core/tools/tool_calls.h"
 
 #include <QCryptographicHash>
@@ -21,10 +22,7 @@ constexpr int saltSize = 16; // PostgreSQL's own
 /// password to come back.
 QString unseen()
 {
-    return onlyBuiltIn
-           + QStringLiteral("SET log_statement = 'none'; SET log_min_duration_statement = -1; SET "
-                            "log_min_error_statement = 'panic'; SET pg_stat_statements.track_utility = off;\n"
-                            "SET synchronous_commit = local;\n");
+    return onlyBuiltIn + hostScript("unlogged_statements.sql");
 }
 
 QString passwordClause(const PlanContext &context, const QString &role, const Secret &password)
