@@ -2,6 +2,7 @@
 
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/cluster_paths.h"
 #include "core/project/layout/restore_test_names.h"
 #include "core/project/monitoring/monitoring_names.h"
 #include "core/project/repositories.h"
@@ -50,18 +51,23 @@ QByteArray collectorScript(const Project &project, const Host &host, const Colle
         if (isBalancer && hasPooler(project))
             poolers << QStringLiteral("%1:%2").arg(pooler.port).arg(pooler.socketDirectory);
     }
-    QStringList arguments{MonitoringNames(project.cluster).textfileDirectory(),
-                          project.cluster,
-                          isMember ? QString::number(project.postgres.port) : QString(),
-                          isMember ? inputs.binDirectory : QString(),
-                          members.join(QLatin1Char(',')),
-                          RestoreTestNames(project).stateDirectory(),
-                          locations[0],
-                          locations[1],
-                          inputs.certificates.join(QLatin1Char(' ')),
-                          poolers.join(QLatin1Char(' ')),
-                          isBalancer ? project.haproxy.virtualIp : QString(),
-                          keepalivedUnit(project)};
+    QStringList arguments{
+        MonitoringNames(project.cluster).textfileDirectory(),
+        project.cluster,
+        isMember ? QString::number(project.postgres.port) : QString(),
+        isMember ? inputs.binDirectory : QString(),
+        members.join(QLatin1Char(',')),
+        RestoreTestNames(project).stateDirectory(),
+        locations[0],
+        locations[1],
+        inputs.certificates.join(QLatin1Char(' ')),
+        poolers.join(QLatin1Char(' ')),
+        isBalancer ? project.haproxy.virtualIp : QString(),
+        keepalivedUnit(project),
+        inputs.units.join(QLatin1Char(' ')),
+        QLatin1String(isMember && !host.tags.noFailover && project.patroni.watchdog == WatchdogMode::Required
+                          ? ClusterPaths::watchdog
+                          : "")};
     for (QString &argument : arguments)
         argument = shellQuoted(argument);
     return QStringLiteral("#!/bin/sh\n# Written by Howdah.\nset -- %1 \"$@\"\n%2")
@@ -78,9 +84,7 @@ QString collectorProgram(const QString &cluster)
 
 std::vector<CollectorFile> collectorFiles(const Project &project, const Host &host, const CollectorInputs &inputs)
 {
-    const QStringList timers = collectorTimers(project, host, inputs);
-    if (timers.isEmpty())
-        return {};
+    const QStringList timers = collectorTimers(project, host);
     const QString &cluster = project.cluster;
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), cluster}, {QStringLiteral("program"), collectorProgram(cluster)}};
@@ -99,16 +103,11 @@ std::vector<CollectorFile> collectorFiles(const Project &project, const Host &ho
     return files;
 }
 
-QStringList collectorTimers(const Project &project, const Host &host, const CollectorInputs &inputs)
+QStringList collectorTimers(const Project &project, const Host &host)
 {
-    // A member keeps the slow timer without backups and TLS, so that it removes their metrics when they are turned off.
-    if (host.has(Role::Postgres))
-        return {collectorTimer(project.cluster, fastCollector), collectorTimer(project.cluster, slowCollector)};
-    QStringList timers;
-    if (host.has(Role::Haproxy) && (hasPooler(project) || hasVirtualIp(project)))
-        timers << collectorTimer(project.cluster, fastCollector);
-    if (!inputs.certificates.isEmpty())
-        timers << collectorTimer(project.cluster, slowCollector);
+    QStringList timers{collectorTimer(project.cluster, slowCollector)};
+    if (host.has(Role::Postgres) || (host.has(Role::Haproxy) && (hasPooler(project) || hasVirtualIp(project))))
+        timers.prepend(collectorTimer(project.cluster, fastCollector));
     return timers;
 }
 

@@ -22,17 +22,18 @@ struct CollectorFile {
 struct CollectorInputs {
     QString binDirectory;     ///< of psql; "" = the newest that is installed
     QStringList certificates; ///< the PEM files whose expiry is reported; none without TLS
+    QStringList units{};      ///< that must be enabled at boot
 };
 
 /// The path of the script.
 [[nodiscard]] QString collectorProgram(const QString &cluster);
 
-/// The script, its service and its timers. Empty for a host that has nothing to collect: no PostgreSQL and no certificates.
+/// The script, its service and its timers.
 [[nodiscard]] std::vector<CollectorFile> collectorFiles(const Project &project, const Host &host,
                                                         const CollectorInputs &inputs);
 
 /// The timers among collectorFiles(), to enable and start. Each runs the collector as soon as it is started or restarted.
-[[nodiscard]] QStringList collectorTimers(const Project &project, const Host &host, const CollectorInputs &inputs);
+[[nodiscard]] QStringList collectorTimers(const Project &project, const Host &host);
 
 /// All timers and services that a cluster's collector can have, timers first, and all its files. For the cleanup.
 [[nodiscard]] QStringList allCollectorUnits(const QString &cluster);

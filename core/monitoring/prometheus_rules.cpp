@@ -114,6 +114,7 @@ std::vector<RuleFields> expectedCollectorParts(const Project &project)
     };
     const QString members = hostsWhere(project, [](const Host &host) { return host.has(Role::Postgres); });
     add(QStringLiteral("sql"), members, 90);
+    add(QStringLiteral("settings"), members, 600);
     if (project.backup.type != RepositoryType::None)
         add(QStringLiteral("restore_test"), members, 90);
     for (const Repository &repository : repositoriesOf(project))
@@ -205,6 +206,9 @@ QByteArray alertRules(const Project &project, bool withMonitors)
     values.text.insert(QStringLiteral("balanced_members"), hostsWhere(project, [](const Host &host) {
                            return host.has(Role::Postgres) && !host.tags.noLoadBalance;
                        }));
+    values.text.insert(QStringLiteral("candidates"), hostsWhere(project, [](const Host &host) {
+                           return host.has(Role::Postgres) && !host.tags.noFailover;
+                       }));
     values.text.insert(QStringLiteral("fallback_effect"),
                        QLatin1String(project.haproxy.readFallback ? " Readers are routed to the leader." : ""));
     values.text.insert(QStringLiteral("lag_check"),
@@ -220,6 +224,7 @@ QByteArray alertRules(const Project &project, bool withMonitors)
     values.flags.insert(QStringLiteral("virtual_ip"), hasVirtualIp(project));
     return renderWithBraces(QStringLiteral("availability_rules.yml"), values)
            + renderWithBraces(QStringLiteral("endpoint_rules.yml"), values)
+           + renderWithBraces(QStringLiteral("check_rules.yml"), values)
            + renderWithBraces(QStringLiteral("data_rules.yml"), values);
 }
 

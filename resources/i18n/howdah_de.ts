@@ -2865,6 +2865,106 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <source>Let the slot’s consumer catch up. Patroni then copies the slot again, which restarts the replica.</source>
         <translation>Lassen Sie den Konsumenten des Slots aufholen. Patroni kopiert den Slot dann erneut und startet dazu das Replikat neu.</translation>
     </message>
+    <message>
+        <source>Disk usage, warning (%)</source>
+        <translation>Datenträgerbelegung, Warnung (%)</translation>
+    </message>
+    <message>
+        <source>Disk usage, problem (%)</source>
+        <translation>Datenträgerbelegung, Problem (%)</translation>
+    </message>
+    <message>
+        <source>Free space, warning (MiB)</source>
+        <translation>Freier Platz, Warnung (MiB)</translation>
+    </message>
+    <message>
+        <source>Free space, problem (MiB)</source>
+        <translation>Freier Platz, Problem (MiB)</translation>
+    </message>
+    <message>
+        <source>Connections in use (%)</source>
+        <translation>Belegte Verbindungen (%)</translation>
+    </message>
+    <message>
+        <source>WAL waiting to be archived (s)</source>
+        <translation>WAL wartet auf Archivierung (s)</translation>
+    </message>
+    <message>
+        <source>Backup overdue (h)</source>
+        <translation>Backup überfällig (h)</translation>
+    </message>
+    <message>
+        <source>Clock skew, warning (ms)</source>
+        <translation>Uhrabweichung, Warnung (ms)</translation>
+    </message>
+    <message>
+        <source>Clock skew, problem (ms)</source>
+        <translation>Uhrabweichung, Problem (ms)</translation>
+    </message>
+    <message>
+        <source>Maintenance mode (min)</source>
+        <translation>Wartungsmodus (min)</translation>
+    </message>
+    <message>
+        <source>Certificate expiry, warning (days)</source>
+        <translation>Zertifikatsablauf, Warnung (Tage)</translation>
+    </message>
+    <message>
+        <source>Certificate expiry, problem (days)</source>
+        <translation>Zertifikatsablauf, Problem (Tage)</translation>
+    </message>
+    <message>
+        <source>etcd database size (MiB)</source>
+        <translation>Größe der etcd-Datenbank (MiB)</translation>
+    </message>
+    <message>
+        <source>Idle in transaction (s)</source>
+        <translation>Untätig in Transaktion (s)</translation>
+    </message>
+    <message>
+        <source>Lock wait (s)</source>
+        <translation>Warten auf Sperre (s)</translation>
+    </message>
+    <message>
+        <source>Prepared transaction (s)</source>
+        <translation>Vorbereitete Transaktion (s)</translation>
+    </message>
+    <message>
+        <source>Transaction ID age, warning</source>
+        <translation>Transaktions-ID-Alter, Warnung</translation>
+    </message>
+    <message>
+        <source>Transaction ID age, problem</source>
+        <translation>Transaktions-ID-Alter, Problem</translation>
+    </message>
+    <message>
+        <source>Age of the xmin horizon</source>
+        <translation>Alter des xmin-Horizonts</translation>
+    </message>
+    <message>
+        <source>WAL of an inactive slot (MiB)</source>
+        <translation>WAL eines inaktiven Slots (MiB)</translation>
+    </message>
+    <message>
+        <source>Sequence range, warning (%)</source>
+        <translation>Sequenzbereich, Warnung (%)</translation>
+    </message>
+    <message>
+        <source>Sequence range, problem (%)</source>
+        <translation>Sequenzbereich, Problem (%)</translation>
+    </message>
+    <message>
+        <source>Pooler client waiting (s)</source>
+        <translation>Pooler-Client wartet (s)</translation>
+    </message>
+    <message>
+        <source>Pooler paused (s)</source>
+        <translation>Pooler pausiert (s)</translation>
+    </message>
+    <message>
+        <source>Pooler clients (%)</source>
+        <translation>Pooler-Clients (%)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -7129,28 +7229,12 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>erst seit Version 4.1 lässt es sich den Leader als Quelle vorgeben</translation>
     </message>
     <message>
-        <source>Start Patroni and PostgreSQL on %1</source>
-        <translation>Patroni und PostgreSQL auf %1 starten</translation>
-    </message>
-    <message>
-        <source>Stop Patroni and PostgreSQL on %1</source>
-        <translation>Patroni und PostgreSQL auf %1 anhalten</translation>
-    </message>
-    <message>
         <source>Start etcd on %1</source>
         <translation>etcd auf %1 starten</translation>
     </message>
     <message>
         <source>Stop etcd on %1</source>
         <translation>etcd auf %1 anhalten</translation>
-    </message>
-    <message>
-        <source>Start HAProxy on %1</source>
-        <translation>HAProxy auf %1 starten</translation>
-    </message>
-    <message>
-        <source>Stop HAProxy on %1</source>
-        <translation>HAProxy auf %1 anhalten</translation>
     </message>
     <message>
         <source>The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.</source>
@@ -8561,8 +8645,52 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Im WAL-Archiv wird die letzte Transaktion gesucht, die die Tabelle gelöscht oder geleert hat; das Ergebnis zeigt ihre Zeit. Auch die Suche spielt WAL ein, daher dauert es etwa doppelt so lange wie mit bekanntem Ziel.</translation>
     </message>
     <message>
-        <source>%1 has no usable copy of these slots yet: %2. If it is promoted, their consumers must be resynchronized. To avoid that, let them catch up first.</source>
-        <translation>%1 hat noch keine brauchbare Kopie dieser Slots: %2. Wird es befördert, müssen ihre Konsumenten neu synchronisiert werden. Lassen Sie sie zuerst aufholen, um das zu vermeiden.</translation>
+        <source>%1 is not known to have a usable copy of these slots: %2. If it is promoted, their consumers must be resynchronized. To avoid that, let them catch up first.</source>
+        <translation>Für %1 ist keine brauchbare Kopie dieser Slots bekannt: %2. Wird es befördert, müssen ihre Konsumenten neu synchronisiert werden. Lassen Sie sie vorher aufholen, um das zu vermeiden.</translation>
+    </message>
+    <message>
+        <source>the position of replication slot %1, if %2 is promoted</source>
+        <translation>die Position des Replikationsslots %1, falls %2 befördert wird</translation>
+    </message>
+    <message>
+        <source>its consumer must then be resynchronized</source>
+        <translation>sein Konsument muss dann neu synchronisiert werden</translation>
+    </message>
+    <message>
+        <source>a change of leader would lose %1</source>
+        <translation>ein Leader-Wechsel verlöre %1</translation>
+    </message>
+    <message>
+        <source>Let the slot’s consumer catch up. Patroni then copies the slot to the replica again.</source>
+        <translation>Lassen Sie den Konsumenten des Slots aufholen. Patroni kopiert den Slot dann erneut auf das Replikat.</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are not copied, so their consumers stay with the source: %1.</source>
+        <translation>Diese logischen Replikationsslots werden nicht kopiert, ihre Konsumenten bleiben also bei der Quelle: %1.</translation>
+    </message>
+    <message>
+        <source>These publications are copied without their subscribers: %1.</source>
+        <translation>Diese Publikationen werden ohne ihre Abonnenten kopiert: %1.</translation>
+    </message>
+    <message>
+        <source>These subscriptions are disabled in the clone: %1. To use one there, drop it, truncate its tables, and create it with another slot name.</source>
+        <translation>Diese Subskriptionen werden im Klon deaktiviert: %1. Um eine dort zu nutzen, löschen Sie sie, leeren Sie ihre Tabellen und legen Sie sie mit einem anderen Slot-Namen an.</translation>
+    </message>
+    <message>
+        <source>No other host is running %1.</source>
+        <translation>Auf keinem anderen Host läuft %1.</translation>
+    </message>
+    <message>
+        <source>The service starts with its deployed configuration.</source>
+        <translation>Der Dienst startet mit seiner bereitgestellten Konfiguration.</translation>
+    </message>
+    <message>
+        <source>Start %1 on %2</source>
+        <translation>%1 auf %2 starten</translation>
+    </message>
+    <message>
+        <source>Stop %1 on %2</source>
+        <translation>%1 auf %2 stoppen</translation>
     </message>
 </context>
 <context>
@@ -8582,14 +8710,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>make the host reachable, or remove it from the project</source>
         <translation>machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt</translation>
-    </message>
-    <message>
-        <source>HAProxy, leader</source>
-        <translation>HAProxy, Leader</translation>
-    </message>
-    <message>
-        <source>HAProxy, replicas</source>
-        <translation>HAProxy, Replikas</translation>
     </message>
     <message>
         <source>could not read file %2 in %1 (packages.folder): %3</source>
@@ -8614,14 +8734,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>create the metadata on a host with dnf: createrepo_c %1</source>
         <translation>erzeugen Sie ihn auf einem Host mit dnf: createrepo_c %1</translation>
-    </message>
-    <message>
-        <source>could not read file %1 (%2): %3</source>
-        <translation>%1, genannt in %2, ist nicht lesbar: %3</translation>
-    </message>
-    <message>
-        <source>correct the path in %1, or put the file at that path</source>
-        <translation>berichtigen Sie %1, oder legen Sie die Datei dort ab</translation>
     </message>
     <message>
         <source>%1 would run PostgreSQL %2, but %3 would run PostgreSQL %4; all members must run the same version</source>
@@ -10498,10 +10610,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Tabelle beim Systemstart laden</translation>
     </message>
     <message>
-        <source>Restart the monitoring services</source>
-        <translation>Monitoring-Dienste neu starten</translation>
-    </message>
-    <message>
         <source>rename it, or choose other hosts in monitoring.hosts; Howdah needs the name for the cluster&apos;s own %1</source>
         <translation>benennen Sie es um, oder wählen Sie andere Hosts in monitoring.hosts; Howdah braucht den Namen für die eigene Instanz von %1</translation>
     </message>
@@ -10736,14 +10844,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>Restart PgBouncer</source>
         <translation>PgBouncer neu starten</translation>
-    </message>
-    <message>
-        <source>Stop PgBouncer and remove its files</source>
-        <translation>PgBouncer stoppen und seine Dateien entfernen</translation>
-    </message>
-    <message>
-        <source>Remove the pooler</source>
-        <translation>Pooler entfernen</translation>
     </message>
     <message>
         <source>Drop the pooler&apos;s role</source>
@@ -10984,6 +11084,110 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>patronictl edit-config (moves the logical slots from slots to withheld_slots)</source>
         <translation>patronictl edit-config (verschiebt die logischen Slots von slots nach withheld_slots)</translation>
+    </message>
+    <message>
+        <source>cannot check that %1 can run the databases of %2: not all of them could be read</source>
+        <translation>es lässt sich nicht prüfen, ob %1 die Datenbanken von %2 betreiben kann: nicht alle konnten gelesen werden</translation>
+    </message>
+    <message>
+        <source>Check that postgres can connect to every database on %1, and try again.</source>
+        <translation>Prüfen Sie, ob sich postgres auf %1 mit jeder Datenbank verbinden kann, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Stop %1 and remove its files</source>
+        <translation>%1 stoppen und die Dateien entfernen</translation>
+    </message>
+    <message>
+        <source>Skipped damaged backups (%1) and used an older backup.</source>
+        <translation>Beschädigte Backups (%1) wurden übersprungen, ein älteres Backup wurde verwendet.</translation>
+    </message>
+    <message>
+        <source>Restored backup %1 on timeline %2. No later transaction was replayed.</source>
+        <translation>Backup %1 wurde auf Timeline %2 wiederhergestellt. Keine spätere Transaktion wurde nachgespielt.</translation>
+    </message>
+    <message>
+        <source>Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.</source>
+        <translation>Backup %1 wurde entlang Timeline %2 wiederhergestellt. Letzter nachgespielter Commit: %3.</translation>
+    </message>
+    <message>
+        <source>The recovery target was reached at LSN %1.</source>
+        <translation>Das Wiederherstellungsziel wurde bei LSN %1 erreicht.</translation>
+    </message>
+    <message>
+        <source>The WAL of this timeline in repository %1 ends with segment %2.</source>
+        <translation>Das WAL dieser Timeline in Repository %1 endet mit Segment %2.</translation>
+    </message>
+    <message>
+        <source>All databases accept connections.</source>
+        <translation>Jede Datenbank lässt sich öffnen.</translation>
+    </message>
+    <message>
+        <source>These databases do not accept connections: %1.</source>
+        <translation>Diese Datenbanken lassen sich nicht öffnen: %1.</translation>
+    </message>
+    <message>
+        <source>Resynchronize these subscriptions: %1. Their publishers do not resend the changes that arrived after the recovery target.</source>
+        <translation>Synchronisieren Sie diese Subscriptions neu: %1. Ihre Publisher senden die Änderungen nach dem Recovery-Ziel nicht erneut.</translation>
+    </message>
+    <message>
+        <source>Patroni and PostgreSQL</source>
+        <translation>Patroni und PostgreSQL</translation>
+    </message>
+    <message>
+        <source>etcd metrics</source>
+        <translation>etcd-Metriken</translation>
+    </message>
+    <message>
+        <source>HAProxy read/write</source>
+        <translation>HAProxy, zum Leader</translation>
+    </message>
+    <message>
+        <source>HAProxy read-only</source>
+        <translation>HAProxy, zu Replikas</translation>
+    </message>
+    <message>
+        <source>HAProxy metrics</source>
+        <translation>HAProxy-Metriken</translation>
+    </message>
+    <message>
+        <source>PgBouncer read/write</source>
+        <translation>PgBouncer Lesen/Schreiben</translation>
+    </message>
+    <message>
+        <source>PgBouncer read-only</source>
+        <translation>PgBouncer nur Lesen</translation>
+    </message>
+    <message>
+        <source>The pooler’s clients on this host are disconnected. They can use HAProxy’s ports. A virtual IP address moves to another load balancer.</source>
+        <translation>Die Clients des Poolers auf diesem Host werden getrennt. Sie können die Ports von HAProxy nutzen. Eine virtuelle IP-Adresse wechselt zu einem anderen Load Balancer.</translation>
+    </message>
+    <message>
+        <source>This host releases the virtual IP address if it has it, which disconnects the clients of that address.</source>
+        <translation>Dieser Host gibt die virtuelle IP-Adresse frei, falls er sie hat. Das trennt die Clients dieser Adresse.</translation>
+    </message>
+    <message>
+        <source>Member check</source>
+        <translation>Mitgliedsprüfung</translation>
+    </message>
+    <message>
+        <source>A hang of this member is not detected, and the member neither fences itself nor ends a fence.</source>
+        <translation>Ein Hängen dieses Mitglieds wird nicht erkannt, und das Mitglied isoliert sich weder selbst noch beendet es eine Isolierung.</translation>
+    </message>
+    <message>
+        <source>Prometheus raises no alerts about the disks, the databases and the backups of this host.</source>
+        <translation>Prometheus löst zu den Datenträgern, Datenbanken und Backups dieses Hosts keine Alarme aus.</translation>
+    </message>
+    <message>
+        <source>This host sends no notifications and no heartbeat.</source>
+        <translation>Dieser Host sendet keine Benachrichtigungen und keinen Heartbeat.</translation>
+    </message>
+    <message>
+        <source>This host raises no alerts, and reports those that are firing as resolved.</source>
+        <translation>Dieser Host löst keine Alarme aus und meldet die aktiven als behoben.</translation>
+    </message>
+    <message>
+        <source>Restart %1</source>
+        <translation>%1 neu starten</translation>
     </message>
 </context>
 <context>
@@ -12586,10 +12790,6 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
         <translation>Behalten Sie den Datenträger. Eine Bereitstellung verschiebt kein WAL und löscht keinen Tablespace.</translation>
     </message>
     <message>
-        <source>metrics</source>
-        <translation>Metriken</translation>
-    </message>
-    <message>
         <source>install a later version, for example with packages.source set to pgdg</source>
         <translation>installieren Sie eine neuere Version, zum Beispiel mit packages.source auf pgdg</translation>
     </message>
@@ -12911,6 +13111,18 @@ den alten Dienst nicht mehr mit dem Host starten lassen</translation>
     <message>
         <source>an integer or unmanaged</source>
         <translation>eine ganze Zahl oder unmanaged</translation>
+    </message>
+    <message>
+        <source>Use a value from %1 to %2.</source>
+        <translation>Verwenden Sie einen Wert von %1 bis %2.</translation>
+    </message>
+    <message>
+        <source>could not read file %1 (%2): %3</source>
+        <translation>%1, in %2 genannt, ist nicht lesbar: %3</translation>
+    </message>
+    <message>
+        <source>correct the path in %1, or put the file at that path</source>
+        <translation>berichtigen Sie %1, oder legen Sie die Datei dorthin</translation>
     </message>
 </context>
 <context>
@@ -14131,30 +14343,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
         <translation>PostgreSQL hat den Zustand „%1“</translation>
     </message>
     <message>
-        <source>Skipped damaged backups (%1) and used an older backup.</source>
-        <translation>Beschädigte Backups (%1) wurden übersprungen, ein älteres Backup wurde verwendet.</translation>
-    </message>
-    <message>
-        <source>Restored backup %1 on timeline %2. No later transaction was replayed.</source>
-        <translation>Backup %1 wurde auf Timeline %2 wiederhergestellt. Keine spätere Transaktion wurde nachgespielt.</translation>
-    </message>
-    <message>
-        <source>Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.</source>
-        <translation>Backup %1 wurde entlang Timeline %2 wiederhergestellt. Letzter nachgespielter Commit: %3.</translation>
-    </message>
-    <message>
-        <source>All databases accept connections.</source>
-        <translation>Jede Datenbank lässt sich öffnen.</translation>
-    </message>
-    <message>
-        <source>These databases do not accept connections: %1.</source>
-        <translation>Diese Datenbanken lassen sich nicht öffnen: %1.</translation>
-    </message>
-    <message>
-        <source>Resynchronize these subscriptions: %1. Their publishers do not resend the changes that arrived after the recovery target.</source>
-        <translation>Synchronisieren Sie diese Subscriptions neu: %1. Ihre Publisher senden die Änderungen nach dem Recovery-Ziel nicht erneut.</translation>
-    </message>
-    <message>
         <source>Undo: %1</source>
         <translation>Rücknahme: %1</translation>
     </message>
@@ -14181,14 +14369,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>Restored %1 of %2 at %3/s; about %4 left</source>
         <translation>%1 von %2 mit %3/s wiederhergestellt; noch etwa %4</translation>
-    </message>
-    <message>
-        <source>The recovery target was reached at LSN %1.</source>
-        <translation>Das Wiederherstellungsziel wurde bei LSN %1 erreicht.</translation>
-    </message>
-    <message>
-        <source>The WAL of this timeline in repository %1 ends with segment %2.</source>
-        <translation>Das WAL dieser Timeline in Repository %1 endet mit Segment %2.</translation>
     </message>
     <message>
         <source>Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that holds the lock.</source>
@@ -14501,14 +14681,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht benutzt wird
     <message>
         <source>not a valid certificate</source>
         <translation>das ist kein Zertifikat</translation>
-    </message>
-    <message>
-        <source>could not read file %1 (%2): %3</source>
-        <translation>%1, in %2 genannt, ist nicht lesbar: %3</translation>
-    </message>
-    <message>
-        <source>correct the path in %1, or put the file at that path</source>
-        <translation>berichtigen Sie %1, oder legen Sie die Datei dorthin</translation>
     </message>
     <message>
         <source>%1: the CA key of the cluster is not in the secret store</source>
@@ -17585,6 +17757,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Start PostgreSQL %1 again</source>
         <translation>PostgreSQL %1 wieder starten</translation>
     </message>
+    <message>
+        <source>The leader of %1 did not answer, so its publications and subscriptions may be missing here. Every subscription is disabled in the clone.</source>
+        <translation>Der Leader von %1 hat nicht geantwortet, daher können seine Publikationen und Subskriptionen hier fehlen. Im Klon wird jede Subskription deaktiviert.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -19252,6 +19428,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Remove the line. To delay one replica, tag it nofailover and use ALTER SYSTEM there.</source>
         <translation>Entfernen Sie die Zeile. Um ein Replikat zu verzögern, markieren Sie es mit nofailover und verwenden Sie dort ALTER SYSTEM.</translation>
     </message>
+    <message>
+        <source>this warning would be raised later than its problem, %1</source>
+        <translation>diese Warnung käme später als ihr Problem, %1</translation>
+    </message>
+    <message>
+        <source>Change both thresholds.</source>
+        <translation>Ändern Sie beide Schwellenwerte.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessForm</name>
@@ -19753,6 +19937,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Your Prometheus cannot read the metrics until you enter its address.</source>
         <translation>Ihr Prometheus kann die Metriken erst lesen, wenn Sie seine Adresse eintragen.</translation>
+    </message>
+    <message>
+        <source>Thresholds</source>
+        <translation>Schwellenwerte</translation>
     </message>
 </context>
 <context>
@@ -20599,6 +20787,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Start with the data of another cluster</source>
         <translation>Mit den Daten eines anderen Clusters starten</translation>
+    </message>
+    <message>
+        <source>Reading the source’s slots, publications and subscriptions…</source>
+        <translation>Slots, Publikationen und Subskriptionen der Quelle werden gelesen…</translation>
     </message>
 </context>
 <context>
@@ -26065,10 +26257,6 @@ Nicht enthalten: %3.</translation>
         <translation>Befehle</translation>
     </message>
     <message>
-        <source>Steps in execution order</source>
-        <translation>Schritte in der Reihenfolge ihrer Ausführung</translation>
-    </message>
-    <message>
         <source>Select a step to see its commands.</source>
         <translation>Wählen Sie einen Schritt, um seine Befehle zu sehen.</translation>
     </message>
@@ -26304,30 +26492,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>not on any host</source>
         <translation>auf keinem Host</translation>
-    </message>
-    <message>
-        <source>Patroni REST API</source>
-        <translation>REST-API von Patroni</translation>
-    </message>
-    <message>
-        <source>etcd client</source>
-        <translation>etcd, für Clients</translation>
-    </message>
-    <message>
-        <source>etcd peer</source>
-        <translation>etcd, unter Mitgliedern</translation>
-    </message>
-    <message>
-        <source>HAProxy read/write</source>
-        <translation>HAProxy, zum Leader</translation>
-    </message>
-    <message>
-        <source>HAProxy read-only</source>
-        <translation>HAProxy, zu Replikas</translation>
-    </message>
-    <message>
-        <source>HAProxy statistics</source>
-        <translation>Statistik von HAProxy</translation>
     </message>
     <message numerus="yes">
         <source>the deployment opens %n of them</source>
@@ -28981,18 +29145,6 @@ Nicht enthalten: %2.</translation>
 </context>
 <context>
     <name>howdah::ui::ServiceDialog</name>
-    <message>
-        <source>Patroni and PostgreSQL</source>
-        <translation>Patroni und PostgreSQL</translation>
-    </message>
-    <message>
-        <source>etcd</source>
-        <translation>etcd</translation>
-    </message>
-    <message>
-        <source>HAProxy</source>
-        <translation>HAProxy</translation>
-    </message>
     <message>
         <source>&amp;Stop</source>
         <translation>&amp;Anhalten</translation>

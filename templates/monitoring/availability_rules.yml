@@ -262,13 +262,30 @@ groups:
     annotations:
       summary: "[[ $labels.host ]] is on timeline [[ $value ]], which is not the leader's."
       next_step: "Check its log with howdahctl logs. If it cannot follow the leader, reinitialize it with howdahctl reinit."
+  - alert: ahead
+    expr: |
+      max by (cluster, host) (patroni_xlog_replayed_location{{patroni}} offset 30s) > on (cluster) group_left
+      max by (cluster) (patroni_xlog_location{{patroni}} and on (cluster, host) howdah:leader{{own}})
+      unless on (cluster, host) label_replace(max by (cluster, standby) (howdah_postgres_standby_streaming{{node}}) == 1, "host", "$1", "standby", "(.*)")
+    for: 5m
+    labels: {severity: problem}
+    annotations:
+      summary: "[[ $labels.host ]] has diverged and is ahead of the leader. It could be promoted without the latest commits."
+      next_step: "Run howdahctl status. Compare the data if it advises that, then reinitialize the member."
+  - alert: left-slot
+    expr: max by (cluster, host, slot) (howdah_postgres_slot_left{{node}})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "A change of leader has left logical replication slot [[ $labels.slot ]] on [[ $labels.host ]], where it retains WAL."
+      next_step: "If it has no consumer there, drop it with pg_drop_replication_slot()."
   - alert: slot-lost
-    expr: max by (cluster, host, slot) (howdah_postgres_slot_lost{{node}}) == 1 and on (cluster, host) howdah:writer{{own}}
+    expr: max by (cluster, host, slot) (howdah_postgres_slot_lost{{node}}) == 1
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: "Replication slot [[ $labels.slot ]] on [[ $labels.host ]] is invalidated."
-      next_step: "If it belongs to a member, deploy to recreate it. Otherwise, drop it and resynchronize its consumer."
+      summary: "Replication slot [[ $labels.slot ]] on [[ $labels.host ]] lacks WAL that it needs."
+      next_step: "If it belongs to a member, deploy to recreate it. Otherwise, run howdahctl status for the remedy."
   - alert: slot-retention
     expr: |
       max by (cluster, host, slot) (howdah_postgres_slot_retained_bytes{{node}} >= {{slot_retention_mb}} * 2^20
@@ -287,7 +304,9 @@ groups:
       summary: "Replication slot [[ $labels.slot ]] is withheld after a restore, upgrade or rollback."
       next_step: "Reset its consumer, and then run howdahctl release-slots."
   - alert: subscription-failing
-    expr: max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{{node}}[5m]) and on (cluster, host) howdah:writer{{own}}) > 0.5
+    expr: |
+      max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{{node}}[5m]) and on (cluster, host) howdah:writer{{own}}) > 0.5
+      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{{node}}[20m]) and howdah_subscription_copy_failing{{node}} offset 20m)
     for: 2m
     labels: {severity: warning}
     annotations:

@@ -166,6 +166,18 @@
     annotations:
       summary: "A session on [[ $labels.host ]] has been idle in a transaction for [[ $value | humanizeDuration ]]."
       next_step: "End the transaction in the application, or terminate the session with howdahctl activity --terminate."
+  - alert: prepared-transaction
+    expr: max by (cluster, host) (howdah_postgres_prepared_transaction_seconds{{node}}) >= {{prepared_transaction_seconds}} and on (cluster, host) howdah:writer{{own}}
+    labels: {severity: warning}
+    annotations:
+      summary: "A prepared transaction on [[ $labels.host ]] has been open for [[ $value | humanizeDuration ]]."
+      next_step: "Check the outcome with its transaction manager, then run COMMIT PREPARED or ROLLBACK PREPARED."
+  - alert: xmin-horizon
+    expr: max by (cluster, host) (howdah_postgres_xmin_horizon_age{{node}}) >= {{xmin_horizon_age}} and on (cluster, host) howdah:writer{{own}}
+    labels: {severity: warning}
+    annotations:
+      summary: "VACUUM on [[ $labels.host ]] cannot remove the dead rows of the last [[ $value | humanize ]] transactions."
+      next_step: "Run howdahctl status for the session, standby or slot that holds back the xmin horizon."
   - alert: lock-wait
     expr: max by (cluster, host) (howdah_postgres_lock_wait_seconds{{node}}) >= {{lock_wait_seconds}}
     labels: {severity: warning}

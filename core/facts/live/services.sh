@@ -7,6 +7,7 @@
 # The part of Howdah's fact script that asks the services; facts.sh, which includes it, says how both work.
 . core/tools/scripts/etcdctl.sh
 . core/tools/scripts/pgbackrest.sh
+. core/facts/live/alert_sql.sh
 . core/facts/live/patroni_api.sh
 
 # DATA: a line of tab-separated fields for each link to WAL or a tablespace. A target on a hung disk counts as not present.
@@ -121,7 +122,7 @@ SELECT jsonb_build_object(
         WHERE nspname = 'howdah_pooler' AND proname = 'credentials' AND prosecdef AND rolcanlogin
             AND has_schema_privilege(r.oid, n.oid, 'USAGE') AND has_function_privilege(r.oid, p.oid, 'EXECUTE')),
     'archived', last_archived_wal,
-    'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END)
+    'failed', CASE WHEN $archive_failing_sql THEN last_failed_wal END)
 FROM pg_stat_archiver"
 # To know what is outdated, the server reads the files of every extension that is installed on the host: only an update asks for it.
 database_sql="
@@ -135,12 +136,12 @@ live_sql="
 SELECT jsonb_build_object(
     'in_recovery', pg_is_in_recovery(),
     'started', extract(epoch FROM pg_postmaster_start_time())::bigint,
-    'sessions', (SELECT count(*) FROM pg_stat_activity WHERE backend_type = 'client backend' AND pid <> pg_backend_pid()),
+    'sessions', ($sessions_sql),
     'connections', current_setting('max_connections')::int,
-    'reserved', current_setting('superuser_reserved_connections')::int + coalesce(current_setting('reserved_connections', true)::int, 0),
+    'reserved', $reserved_connections_sql,
     'archived', last_archived_wal,
     'archived_at', extract(epoch FROM last_archived_time)::bigint,
-    'failed', CASE WHEN last_failed_time > coalesce(last_archived_time, '-infinity') THEN last_failed_wal END,
+    'failed', CASE WHEN $archive_failing_sql THEN last_failed_wal END,
     'failed_at', extract(epoch FROM last_failed_time)::bigint,
     'waiting', ready.files,
     'waiting_bytes', ready.files * pg_size_bytes(current_setting('wal_segment_size')),
@@ -168,27 +169,7 @@ SELECT jsonb_build_object(
             'delay', (extract(epoch FROM replay_lag) * 1000)::bigint) ORDER BY application_name)
         FROM pg_stat_replication,
             (SELECT CASE WHEN pg_is_in_recovery() THEN pg_last_wal_receive_lsn() ELSE pg_current_wal_lsn() END) AS at(here)))
-FROM pg_stat_archiver LEFT JOIN LATERAL (SELECT count(*) AS files, min(modification) AS since
-    FROM pg_ls_archive_statusdir() WHERE name LIKE '%.ready') AS ready ON NOT pg_is_in_recovery() AND current_setting('archive_mode') <> 'off'"
-# What is in force in the server, and which file has the last word at its next start. What this very session, its role or its database set
-# for themselves covers the server's own value: that is read from the file then. The address rules are those of the file, read anew.
-# A parameter that waits for a restart is no fault. One that was removed from the file, as a restarted Patroni does with recovery_target, has no name.
-settings_sql="
-WITH line AS MATERIALIZED (SELECT *, lower(name) AS known FROM pg_file_settings),
-    last AS (SELECT DISTINCT ON (known) * FROM line WHERE name IS NOT NULL ORDER BY known, seqno DESC),
-    seen AS (SELECT *, lower(name) AS known, source IN ('client', 'session', 'user', 'database', 'database user') AS covered FROM pg_settings)
-SELECT jsonb_build_object(
-    'settings', (SELECT jsonb_object_agg(known, jsonb_strip_nulls(jsonb_build_object(
-            'value', CASE WHEN covered THEN coalesce(last.setting, boot_val) ELSE seen.setting END,
-            'type', vartype, 'unit', unit, 'source', CASE WHEN NOT covered THEN source END, 'file', last.sourcefile,
-            'restart', CASE WHEN pending_restart THEN last.setting END)))
-        FROM seen LEFT JOIN last USING (known)),
-    'faults', (SELECT jsonb_agg(jsonb_build_object('file', fault.file, 'line', fault.line, 'error', fault.error)) FROM (
-        SELECT sourcefile, sourceline, concat_ws(': ', line.name, error) FROM line
-            WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM seen WHERE pending_restart
-                AND (seen.known = line.known OR line.name IS NULL AND split_part(error, chr(34), 2) = seen.name))
-        UNION ALL SELECT current_setting('hba_file'), line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL)
-        AS fault(file, line, error)))"
+FROM pg_stat_archiver LEFT JOIN LATERAL ($ready_files_sql) AS ready ON NOT pg_is_in_recovery() AND current_setting('archive_mode') <> 'off'"
 
 ask_live="$(cat core/facts/live/query_server.sh)"
 ask_postgres="$(cat core/facts/live/query_databases.sh)"

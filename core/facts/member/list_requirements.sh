@@ -1,6 +1,6 @@
 # shellcheck shell=sh
 # PSQL SOCKET-DIRECTORY PORT SECONDS CLUSTER-SQL CONFIGURATION-SQL DATABASE-SQL WANTED: runs the queries of member.sh. Each database costs a
-# connection, so more than ten are read only on a primary, and only if WANTED is "true".
+# connection, so more than ten are read only on a primary, and only if WANTED is "true"; with "always", also on a replica.
 . core/tools/scripts/psql_read_only.sh
 . core/tools/scripts/psql_each.sh
 psql=$1
@@ -18,4 +18,4 @@ SELECT $$SELECT concat_ws(chr(9), 'collation', datname, '', datcollversion, actu
 SQL
     ;;
 esac
-if [ "$wanted" = true ] || [ "$(printf '%s\n' "$databases" | wc -l)" -le 10 ]; then run_psql_in_each "$databases" "$7"; else echo skipped; fi
+if [ "$wanted" = true ] || [ "$8" = always ] || [ "$(printf '%s\n' "$databases" | wc -l)" -le 10 ]; then run_psql_in_each "$databases" "$7"; else echo skipped; fi

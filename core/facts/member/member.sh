@@ -81,7 +81,7 @@ WHERE CASE WHEN relpersistence <> 'u' OR pg_is_in_recovery() THEN false
 # SOCKET-DIRECTORY. Each requirement is checked once, however many databases use it.
 member_facts() {
     echo begin
-    if [ "$live" = 1 ]; then limit=15; else limit=60; fi
+    if [ "$live" = 1 ]; then limit=$check_seconds; else limit=60; fi
     as_postgres timeout -k 1 "$limit" sh -c "$(cat core/facts/member/list_requirements.sh)" \
         ask "$psql" "$1" "$postgres_port" "$patience" "$cluster_needs_sql" "$configuration_sql" "$database_needs_sql" "$wanted_databases" |
         awk -F '\t' '!seen[$1, $2, $3, $4]++' |

@@ -22,6 +22,8 @@ def report_backups(repository: str) -> None:
         return
     print("# HELP howdah_backup_running Whether this host is taking a backup.")
     print('howdah_backup_running{repo="%s"} %d' % (repository, status.get("lock", {}).get("backup", {}).get("held", False)))
+    print("# HELP howdah_backup_damaged Whether the newest backup has pages with checksum errors.")
+    print('howdah_backup_damaged{repo="%s"} %d' % (repository, any(backup.get("error") for backup in stanza.get("backup", [])[-1:])))
     print("# HELP howdah_backup_timestamp_seconds When the newest backup ended, or 0.")
     for kind in ("full", "any"):
         ends = [backup["timestamp"]["stop"] for backup in stanza.get("backup", []) if kind in ("any", backup["type"])]

@@ -72,7 +72,7 @@ def healthy_member(host: str) -> Series:
         archive_idle_seconds=HOUR, checksum_failures=0, connections=10, connection_limit=100, idle_transaction_seconds=0, lock_wait_seconds=0).items()})
     found.update({sql(host, "standby_streaming", standby=other): leads and other != host for other in MEMBERS})
     found.update({restore_test(host, result): 0 for result in ("passed", "failed", "skipped")})
-    for part in ("sql", "restore_test", "repo1", "certificates"):
+    for part in ("sql", "settings", "restore_test", "repo1", "certificates"):
         found.update({fact(host, "collector_timestamp_seconds", part=part): now, fact(host, "collector_success", part=part): 1})
     found.update({
         patroni(host, "dcs_last_seen"): now, series("etcd", host, "etcd_server_has_leader"): 1,
@@ -319,6 +319,58 @@ def data_cases() -> List[Case]:
     ]
 
 
+def check_cases() -> List[Case]:
+    def finding(name: str) -> str:
+        return fact("pg1", "repository_finding", repo="1", finding=name)
+
+    def lasts(name: str, metric: str, wait: int, alert: str) -> Case:
+        """A check that fails does not resolve it."""
+        later = FAULT + wait + 10
+        changes: Series = {metric: lambda time: 0 if time < FAULT or time >= later + 60 else 1 if time < later else None}
+        return Case(name, changes, {FAULT + wait - 10: [], FAULT + wait: [alert], later + 50: [alert], later + 70: []})
+
+    def requirement(host: str) -> str:
+        return fact(host, "requirement_found", kind="library", name="postgis")
+
+    def unsafe(setting: str) -> Series:
+        return {sql("pg2", "setting_unsafe", setting=setting): 1}
+
+    sequence = fact("pg1", "sequence_used_ratio", database="app", sequence="id")
+    checked: Series = {fact("pg1", "check_complete", check="databases"): 1}
+    positions: Series = {patroni("pg1", "xlog_location"): 100, patroni("pg2", "xlog_replayed_location"): 200}
+    return [
+        lasts("missing WAL", finding("missing_wal_files"), 30, "archive-gap problem repo=1"),
+        lasts("a diverged backup", finding("diverged_backup"), 30, "archive-gap problem repo=1"),
+        lasts("missing backup files", finding("missing_backup_files"), 30, "backup-incomplete problem repo=1"),
+        lasts("checksum errors in a backup", fact("pg2", "backup_damaged", repo="1"), 0, "backup-damaged problem repo=1"),
+        Case("a foreign timeline", since(FAULT, {finding("newest_timeline"): 2}, {finding("newest_timeline"): 1}),
+             {FAULT + 110: [], FAULT + 120: ["archive-timeline problem repo=1"]}),
+        fault("a check times out", {fact("pg1", "check_complete", check="backup1"): 0}, 30 * MINUTE, "check-incomplete warning host=pg1 check=backup1"),
+        Case("a sequence fills up, and is extended", {**checked, sequence: lambda time: (0.8, 0.85, 0.95, None)[time // 10]},
+             {0: [], 10: ["sequence-limit warning database=app sequence=id"],
+              20: ["sequence-limit warning database=app sequence=id", "sequence-limit problem database=app sequence=id"], 30: []}),
+        fault("MD5", {fact("pg1", "md5_roles"): 2}, 10 * MINUTE, "md5-password warning"),
+        fault("collation", {fact("pg1", "collation_mismatch", database="app"): 1}, 0, "collation-version warning database=app"),
+        fault("a missing library", {requirement("pg1"): 1, requirement("pg2"): 0}, 10 * MINUTE,
+              "member-differs problem host=pg2 kind=library name=postgis"),
+        Case("a library that the leader lacks too", {requirement("pg1"): 0, requirement("pg2"): 0}, {11 * MINUTE: []}, MINUTE),
+        fault("fsync", unsafe("fsync"), 0, "unsafe-setting problem host=pg2 setting=fsync"),
+        fault("autovacuum", unsafe("autovacuum"), 10 * MINUTE, "unsafe-setting warning host=pg2 setting=autovacuum"),
+        fault("an override", {sql("pg1", "setting_overridden", setting="archive_command"): 1}, 0, "setting problem host=pg1 setting=archive_command"),
+        fault("a rejected line", {sql("pg2", "config_faults"): 1}, 10 * MINUTE, "config-file problem host=pg2"),
+        fault("a disabled unit", {fact("lb1", "unit_disabled", unit="haproxy"): 1}, 10 * MINUTE, "not-at-boot warning host=lb1 unit=haproxy"),
+        fault("no watchdog", {fact("pg2", "watchdog_unusable"): 1}, 10 * MINUTE, "watchdog warning host=pg2"),
+        fault("prepared", {sql("pg1", "prepared_transaction_seconds"): 60}, 0, "prepared-transaction warning host=pg1"),
+        fault("xmin horizon", {sql("pg1", "xmin_horizon_age"): 5e7}, 0, "xmin-horizon warning host=pg1"),
+        fault("a slot left behind", {sql("pg2", "slot_left", slot="cdc"): 1}, 5 * MINUTE, "left-slot warning host=pg2 slot=cdc"),
+        Case("a table copy fails", {fact("pg1", "subscription_copy_failing", subscription="app.feed"): 1},
+             {19 * MINUTE: [], 23 * MINUTE: ["subscription-failing warning subscription=app.feed"]}, MINUTE),
+        Case("a replica is ahead", {**positions, sql("pg1", "standby_streaming", standby="pg2"): 0},
+             {7 * MINUTE: ["ahead problem host=pg2", "replicas-missing warning"]}, MINUTE),
+        Case("a streaming replica is scraped later than the leader", positions, {7 * MINUTE: []}, MINUTE),
+    ]
+
+
 def lasting_cases() -> List[Case]:
     """An alert that stops firing is reported as resolved. That must not happen because its fault gets worse, or its metrics disappear."""
     def lasts(name: str, changes: Series, wait: int, then: Series, *alerts: str) -> Case:
@@ -419,7 +471,7 @@ def promtool_test(case: Case) -> Dict[str, object]:
 def main() -> None:
     directory = pathlib.Path(sys.argv[1])
     rules = (pathlib.Path(__file__).parent / "rules.yml").read_text()
-    cases = failover_cases() + service_cases() + backup_cases() + data_cases() + lasting_cases() + endpoint_cases()
+    cases = failover_cases() + service_cases() + backup_cases() + data_cases() + check_cases() + lasting_cases() + endpoint_cases()
     tested = {tuple(alert.split()[:2]) for case in cases for alerts in case.firing.values() for alert in alerts} | {("heartbeat", "heartbeat")}
     untested = set(re.findall(r"(?s)- alert: (\S+).*?severity: (\w+)", rules)) - tested
     if untested:

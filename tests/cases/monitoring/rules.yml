@@ -44,7 +44,7 @@ groups:
       max by (cluster, host) (
         howdah_postgres_archive_waiting_files{job="demo-node"} > 0
         and (howdah_postgres_archive_failing{job="demo-node"} == 1
-          or howdah_postgres_archive_waiting_seconds{job="demo-node"} >= 900
+          or howdah_postgres_archive_waiting_seconds{job="demo-node"} >= 900 >= 120
           or howdah_postgres_archive_waiting_seconds{job="demo-node"} >= 120 and howdah_postgres_archive_idle_seconds{job="demo-node"} >= 120))
       and on (cluster, host) howdah:writer{cluster="demo"}
       or howdah:archiving_stopped{cluster="demo"} unless on (cluster) howdah:writer{cluster="demo"}
@@ -70,9 +70,9 @@ groups:
     labels: {resource: inodes}
   - record: howdah:disk_full
     expr: |
-      howdah:disk_used_ratio{cluster="demo"} >= 0.97
+      howdah:disk_used_ratio{cluster="demo"} >= 97 / 100
       or (howdah:disk_used_ratio{cluster="demo", resource="space"} >= 0.5
-        and ignoring (resource) howdah:disk_free_bytes{cluster="demo"} < 134217728)
+        and ignoring (resource) howdah:disk_free_bytes{cluster="demo"} < 128 * 2^20)
 
   # Hosts and members.
   - alert: host-not-reached
@@ -162,7 +162,7 @@ groups:
       summary: "PostgreSQL on {{ $labels.host }} is running, but has accepted no new client connections for at least 30 seconds."
       next_step: "Run howdahctl status for the error. If all connection slots are in use, terminate idle sessions with howdahctl activity."
   - alert: connections-used
-    expr: max by (cluster, host) (howdah_postgres_connections{job="demo-node"} / howdah_postgres_connection_limit{job="demo-node"}) >= 0.9
+    expr: max by (cluster, host) (howdah_postgres_connections{job="demo-node"} / howdah_postgres_connection_limit{job="demo-node"}) >= 90 / 100
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -183,14 +183,14 @@ groups:
       summary: "A changed setting on {{ $labels.host }} has been waiting for a restart for at least 1 day."
       next_step: "Run howdahctl restart with --role any --pending at a convenient time."
   - alert: clock-skew
-    expr: max by (cluster, host) (abs(node_time_seconds{job="demo-node"} - timestamp(node_time_seconds{job="demo-node"}))) > 0.5
+    expr: max by (cluster, host) (abs(node_time_seconds{job="demo-node"} - timestamp(node_time_seconds{job="demo-node"}))) > 500 / 1000
     for: 5m
     labels: {severity: warning}
     annotations: &clock
       summary: "The clock of {{ $labels.host }} differs from that of Prometheus by {{ $value | humanizeDuration }}."
       next_step: "Check timedatectl on that host and on the Prometheus host, and set up time synchronization."
   - alert: clock-skew
-    expr: max by (cluster, host) (abs(node_time_seconds{job="demo-node"} - timestamp(node_time_seconds{job="demo-node"}))) > 5
+    expr: max by (cluster, host) (abs(node_time_seconds{job="demo-node"} - timestamp(node_time_seconds{job="demo-node"}))) > 5000 / 1000
     for: 5m
     labels: {severity: problem}
     annotations: *clock
@@ -256,16 +256,33 @@ groups:
     annotations:
       summary: "{{ $labels.host }} is on timeline {{ $value }}, which is not the leader's."
       next_step: "Check its log with howdahctl logs. If it cannot follow the leader, reinitialize it with howdahctl reinit."
+  - alert: ahead
+    expr: |
+      max by (cluster, host) (patroni_xlog_replayed_location{job="demo-patroni"} offset 30s) > on (cluster) group_left
+      max by (cluster) (patroni_xlog_location{job="demo-patroni"} and on (cluster, host) howdah:leader{cluster="demo"})
+      unless on (cluster, host) label_replace(max by (cluster, standby) (howdah_postgres_standby_streaming{job="demo-node"}) == 1, "host", "$1", "standby", "(.*)")
+    for: 5m
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} has diverged and is ahead of the leader. It could be promoted without the latest commits."
+      next_step: "Run howdahctl status. Compare the data if it advises that, then reinitialize the member."
+  - alert: left-slot
+    expr: max by (cluster, host, slot) (howdah_postgres_slot_left{job="demo-node"})
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "A change of leader has left logical replication slot {{ $labels.slot }} on {{ $labels.host }}, where it retains WAL."
+      next_step: "If it has no consumer there, drop it with pg_drop_replication_slot()."
   - alert: slot-lost
-    expr: max by (cluster, host, slot) (howdah_postgres_slot_lost{job="demo-node"}) == 1 and on (cluster, host) howdah:writer{cluster="demo"}
+    expr: max by (cluster, host, slot) (howdah_postgres_slot_lost{job="demo-node"}) == 1
     for: 1m
     labels: {severity: warning}
     annotations:
-      summary: "Replication slot {{ $labels.slot }} on {{ $labels.host }} is invalidated."
-      next_step: "If it belongs to a member, deploy to recreate it. Otherwise, drop it and resynchronize its consumer."
+      summary: "Replication slot {{ $labels.slot }} on {{ $labels.host }} lacks WAL that it needs."
+      next_step: "If it belongs to a member, deploy to recreate it. Otherwise, run howdahctl status for the remedy."
   - alert: slot-retention
     expr: |
-      max by (cluster, host, slot) (howdah_postgres_slot_retained_bytes{job="demo-node"} >= 1073741824
+      max by (cluster, host, slot) (howdah_postgres_slot_retained_bytes{job="demo-node"} >= 1024 * 2^20
         and howdah_postgres_slot_active{job="demo-node", slot!~"pg1|pg2|pg3"} == 0)
       and on (cluster, host) howdah:writer{cluster="demo"}
     for: 5m
@@ -281,7 +298,9 @@ groups:
       summary: "Replication slot {{ $labels.slot }} is withheld after a restore, upgrade or rollback."
       next_step: "Reset its consumer, and then run howdahctl release-slots."
   - alert: subscription-failing
-    expr: max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{job="demo-node"}[5m]) and on (cluster, host) howdah:writer{cluster="demo"}) > 0.5
+    expr: |
+      max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{job="demo-node"}[5m]) and on (cluster, host) howdah:writer{cluster="demo"}) > 0.5
+      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{job="demo-node"}[20m]) and howdah_subscription_copy_failing{job="demo-node"} offset 20m)
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -324,7 +343,7 @@ groups:
       summary: "Patroni on {{ $labels.host }} has not reached etcd for at least 1 minute."
       next_step: "Check the etcd logs with howdahctl logs --of etcd, and the network between this host and the etcd hosts."
   - alert: etcd-size
-    expr: max by (cluster, host) (etcd_mvcc_db_total_size_in_bytes{job="demo-etcd"}) > 1610612736
+    expr: max by (cluster, host) (etcd_mvcc_db_total_size_in_bytes{job="demo-etcd"}) > 1536 * 2^20
     for: 5m
     labels: {severity: warning}
     annotations:
@@ -400,7 +419,7 @@ groups:
   - alert: pooler-clients
     expr: |
       max by (cluster, host, port) (
-        (howdah_pooler_active_clients{job="demo-node"} + howdah_pooler_waiting_clients{job="demo-node"}) / howdah_pooler_max_clients{job="demo-node"}) >= 0.9
+        (howdah_pooler_active_clients{job="demo-node"} + howdah_pooler_waiting_clients{job="demo-node"}) / howdah_pooler_max_clients{job="demo-node"}) >= 90 / 100
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -435,6 +454,138 @@ groups:
     annotations:
       summary: "keepalived on {{ $labels.host }} has not been running for at least 2 minutes. The virtual IP cannot move to this host."
       next_step: "Check its log with howdahctl logs --of keepalived, then deploy to start it."
+
+  # What a restore needs. Only the leader checks it, so a finding lasts until a later check completes.
+  - record: howdah:repository_finding
+    expr: |
+      max by (cluster, repo, finding) (howdah_repository_finding{job="demo-node"})
+      or howdah:repository_finding{cluster="demo"} and on (cluster, repo) howdah_backup_repository_readable{job="demo-node"}
+  - alert: archive-gap
+    expr: max by (cluster, repo) (howdah:repository_finding{cluster="demo", finding=~"missing_wal_files|diverged_backup"}) > 0
+    for: 30s
+    labels: {severity: problem}
+    annotations:
+      summary: "Repository {{ $labels.repo }} lacks WAL between its newest backup and the present. A restore would lose the later transactions."
+      next_step: "Run howdahctl backup with --type full --repo {{ $labels.repo }} now."
+  - alert: backup-incomplete
+    expr: max by (cluster, repo) (howdah:repository_finding{cluster="demo", finding="missing_backup_files"}) > 0
+    for: 30s
+    labels: {severity: problem}
+    annotations:
+      summary: "The newest backup in repository {{ $labels.repo }} cannot be restored. Missing files: {{ $value }}."
+      next_step: "Run howdahctl backup with --type full --repo {{ $labels.repo }} now. Check for a bucket lifecycle rule with howdahctl check."
+  - alert: archive-timeline
+    expr: |
+      max by (cluster, repo) (howdah:repository_finding{cluster="demo", finding="newest_timeline"})
+      > on (cluster) group_left max by (cluster) (patroni_postgres_timeline{job="demo-patroni"} > 0 and on (cluster, host) howdah:leader{cluster="demo"})
+    for: 2m
+    labels: {severity: problem}
+    annotations:
+      summary: "Repository {{ $labels.repo }} contains timeline {{ $value }}, which is later than the leader's. Another server has archived to it."
+      next_step: "Stop that server, then run howdahctl status for the next step."
+  - record: howdah:backup_damaged
+    expr: |
+      max by (cluster, repo) (howdah_backup_damaged{job="demo-node"})
+      or howdah:backup_damaged{cluster="demo"} and on (cluster, repo) howdah_backup_repository_readable{job="demo-node"}
+  - alert: backup-damaged
+    expr: howdah:backup_damaged{cluster="demo"} == 1
+    labels: {severity: problem}
+    annotations:
+      summary: "The newest backup in repository {{ $labels.repo }} contains pages with checksum errors."
+      next_step: "Check the pgBackRest log on the leader for the affected files, and keep the last good backup."
+  - alert: check-incomplete
+    expr: |
+      max by (cluster, host, check) (howdah_check_complete{job="demo-node"}) == 0 and on (cluster, host) howdah:writer{cluster="demo"}
+      unless on (cluster) howdah_backup_repository_readable{job="demo-node"} == 0
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: "The check of {{ $labels.check }} on {{ $labels.host }} has not completed for at least 30 minutes. Its alerts cannot fire."
+      next_step: "Run howdahctl status for the cause."
+
+  # Databases.
+  - record: howdah:sequence_used_ratio
+    expr: |
+      max by (cluster, database, sequence) (howdah_sequence_used_ratio{job="demo-node"})
+      or howdah:sequence_used_ratio{cluster="demo"} unless on (cluster) howdah_check_complete{job="demo-node", check="databases"} == 1
+  - alert: sequence-limit
+    expr: howdah:sequence_used_ratio{cluster="demo"} >= 85 / 100
+    labels: {severity: warning}
+    annotations:
+      summary: "Sequence {{ $labels.sequence }} in database {{ $labels.database }} has used {{ $value | humanizePercentage }} of its range."
+      next_step: "Run howdahctl status for the statements that change it to bigint."
+  - alert: sequence-limit
+    expr: howdah:sequence_used_ratio{cluster="demo"} >= 95 / 100
+    labels: {severity: problem}
+    annotations:
+      summary: "Sequence {{ $labels.sequence }} in database {{ $labels.database }} has used {{ $value | humanizePercentage }} of its range."
+      next_step: "Run howdahctl status for the statements that change it to bigint."
+  - alert: md5-password
+    expr: max by (cluster) (howdah_md5_roles{job="demo-node"}) > 0
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $value }} roles cannot log in, because they have MD5 passwords and pg_hba.conf requires SCRAM."
+      next_step: "Run howdahctl status for their names, and set their passwords again."
+  - alert: collation-version
+    expr: max by (cluster, database) (howdah_collation_mismatch{job="demo-node"})
+    labels: {severity: warning}
+    annotations:
+      summary: "The indexes of database {{ $labels.database }} were built with another collation version, and can return wrong results."
+      next_step: "Run howdahctl status for the REINDEX and REFRESH statements."
+
+  # Members and hosts.
+  - alert: member-differs
+    expr: |
+      max by (cluster, host, kind, name) (howdah_requirement_found{job="demo-node", host=~"pg1|pg2|pg3"}) == 0
+      and on (cluster, kind, name) (howdah_requirement_found{job="demo-node"} == 1 and on (cluster, host) howdah:writer{cluster="demo"})
+    for: 10m
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} lacks the {{ $labels.kind }} {{ $labels.name }}, which the leader uses. It would not work as the leader."
+      next_step: "Run howdahctl status for the remedy. Until then, tag the member nofailover."
+  - alert: unsafe-setting
+    expr: max by (cluster, host, setting) (howdah_postgres_setting_unsafe{job="demo-node", setting="fsync"}) == 1
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.setting }} has an unsafe value on {{ $labels.host }}."
+      next_step: "Run howdahctl status for the risk, and for where to correct it."
+  - alert: unsafe-setting
+    expr: |
+      max by (cluster, host, setting) (howdah_postgres_setting_unsafe{job="demo-node", setting!~"fsync|recovery_min_apply_delay"}
+        or howdah_postgres_setting_unsafe{job="demo-node", setting="recovery_min_apply_delay", host=~"pg1|pg2|pg3"}) == 1
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.setting }} has an unsafe value on {{ $labels.host }}."
+      next_step: "Run howdahctl status for the risk, and for where to correct it."
+  - alert: setting
+    expr: max by (cluster, host, setting) (howdah_postgres_setting_overridden{job="demo-node"})
+    labels: {severity: problem}
+    annotations:
+      summary: "ALTER SYSTEM has changed {{ $labels.setting }} on {{ $labels.host }}, which can stop writes or archiving."
+      next_step: "Run ALTER SYSTEM RESET for it on that member, and reload."
+  - alert: config-file
+    expr: max by (cluster, host) (howdah_postgres_config_faults{job="demo-node"}) > 0
+    for: 10m
+    labels: {severity: problem}
+    annotations:
+      summary: "PostgreSQL on {{ $labels.host }} has rejected a line of its configuration, and would fail to restart."
+      next_step: "Run howdahctl status for the line, and correct it."
+  - alert: not-at-boot
+    expr: max by (cluster, host, unit) (howdah_unit_disabled{job="demo-node"})
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.unit }} on {{ $labels.host }} is running, but will not start after a reboot."
+      next_step: "Deploy to enable it."
+  - alert: watchdog
+    expr: max by (cluster, host) (howdah_watchdog_unusable{job="demo-node"})
+    for: 10m
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.host }} cannot become the leader, because Patroni requires a watchdog and cannot use /dev/watchdog."
+      next_step: "Deploy to prepare the device."
 
   # Archiving and backups.
   - alert: archiving
@@ -545,9 +696,9 @@ groups:
       next_step: "Free space or enlarge the disk; howdahctl status names likely causes. Do not delete files in pg_wal."
   - alert: disk-filling
     expr: |
-      howdah:disk_used_ratio{cluster="demo"} >= 0.9
+      howdah:disk_used_ratio{cluster="demo"} >= 90 / 100
       or (howdah:disk_used_ratio{cluster="demo", resource="space"} >= 0.5
-        and ignoring (resource) howdah:disk_free_bytes{cluster="demo"} < 1073741824)
+        and ignoring (resource) howdah:disk_free_bytes{cluster="demo"} < 1024 * 2^20)
     for: 2m
     labels: {severity: warning}
     annotations: *disk
@@ -604,6 +755,18 @@ groups:
     annotations:
       summary: "A session on {{ $labels.host }} has been idle in a transaction for {{ $value | humanizeDuration }}."
       next_step: "End the transaction in the application, or terminate the session with howdahctl activity --terminate."
+  - alert: prepared-transaction
+    expr: max by (cluster, host) (howdah_postgres_prepared_transaction_seconds{job="demo-node"}) >= 60 and on (cluster, host) howdah:writer{cluster="demo"}
+    labels: {severity: warning}
+    annotations:
+      summary: "A prepared transaction on {{ $labels.host }} has been open for {{ $value | humanizeDuration }}."
+      next_step: "Check the outcome with its transaction manager, then run COMMIT PREPARED or ROLLBACK PREPARED."
+  - alert: xmin-horizon
+    expr: max by (cluster, host) (howdah_postgres_xmin_horizon_age{job="demo-node"}) >= 50000000 and on (cluster, host) howdah:writer{cluster="demo"}
+    labels: {severity: warning}
+    annotations:
+      summary: "VACUUM on {{ $labels.host }} cannot remove the dead rows of the last {{ $value | humanize }} transactions."
+      next_step: "Run howdahctl status for the session, standby or slot that holds back the xmin horizon."
   - alert: lock-wait
     expr: max by (cluster, host) (howdah_postgres_lock_wait_seconds{job="demo-node"}) >= 300
     labels: {severity: warning}
@@ -632,6 +795,8 @@ groups:
       count by (cluster, host) (
         (up{job="demo-node", host=~"pg1|pg2|pg3"} == 1
           unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="sql"} < 90) or
+        (up{job="demo-node", host=~"pg1|pg2|pg3"} == 1
+          unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="settings"} < 600) or
         (up{job="demo-node", host=~"pg1|pg2|pg3"} == 1
           unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="restore_test"} < 90) or
         (up{job="demo-node", host=~"pg1|pg2|pg3"} == 1

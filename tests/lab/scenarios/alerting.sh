@@ -57,3 +57,35 @@ enable_alerting() {
 # received KIND: prints a JSON line for each message. KIND is email (time, to, subject, body), or webhook, slack, pagerduty or
 # heartbeat (time, and the posted JSON as body).
 received() { as_root "${receivers_host:?call start_receivers first}" sh -c "cat /var/lib/receivers/$1.jsonl 2>/dev/null || true"; }
+
+prometheus() { as_root lb1 promtool query instant http://127.0.0.1:19090 "$1"; }
+# etcd-slow measures the disk of this machine, which other tests may keep busy.
+nothing_fires() { lacks . -- prometheus 'ALERTS{alertname!~"heartbeat|etcd-slow"}'; }
+
+# notified STATUS ALERT [HOST]: both receivers have that notification from after $since. Prints the seconds that it took.
+notified() {
+    received webhook >"$work/webhook.jsonl"
+    received email >"$work/email.jsonl"
+    python3 - "$work" "$since" "$cluster" "$@" <<'PY'
+import json, sys
+work, since, cluster, status, name, host = (sys.argv[1:] + [""])[:6]
+def messages(kind):
+    return [message for message in map(json.loads, open(f"{work}/{kind}.jsonl")) if message["time"] > float(since)]
+for hook in messages("webhook"):
+    for alert in hook["body"]["alerts"]:
+        labels = alert["labels"]
+        if (alert["status"], labels["alertname"], labels["cluster"]) != (status, name, cluster) or labels.get("host", "") != host:
+            continue
+        parts = [cluster, host, name, alert["annotations"]["summary"]] + [alert["annotations"]["next_step"]] * (status == "firing")
+        for mail in messages("email"):
+            if ("RESOLVED" in mail["subject"]) == (status == "resolved") and all(part in mail["subject"] + mail["body"] for part in parts):
+                print(f"{max(hook['time'], mail['time']) - float(since):.0f} s: {mail['subject']}")
+                sys.exit()
+sys.exit("only these: " + "\n".join(mail["subject"] for mail in messages("email")))
+PY
+}
+expect() {
+    await 420 "$2 is $1${3:+ on $3}" notified "$@"
+    say "notified after $(cat "$work/awaited")"
+}
+now() { since=$(date +%s); }

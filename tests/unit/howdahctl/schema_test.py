@@ -15,7 +15,7 @@ REQUIRED = {"howdah": 1, "id": "3e5f0f5a-0a4c-4bb0-9a53-5b1c3a4d6e70", "cluster"
 
 
 def manual_examples():
-    """Most are one section of a project. The examples of Prometheus's and the editors' files are left out."""
+    """Most are one section of a project. The example of Prometheus's own file is left out."""
     for page in [ROOT / "README.md", *sorted((ROOT / "resources/help").rglob("*.md"))]:
         for _, text in re.findall(r"(?ms)^( *)```yaml\n(.*?)^\1```", page.read_text()):
             if "scrape_config_files" not in text:
@@ -31,7 +31,8 @@ def schema_validator():
 
 @pytest.mark.parametrize("text", manual_examples())
 def test_it_accepts_the_examples_of_the_manual(validator, text):
-    validator.validate({**REQUIRED, **yaml.load(text, PlainTimes)})
+    part = yaml.load(text, PlainTimes)
+    validator.validate({**REQUIRED, **(part if isinstance(part, dict) else {"hosts": part})})
 
 
 class PlainTimes(yaml.SafeLoader):

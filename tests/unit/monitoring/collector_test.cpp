@@ -25,15 +25,15 @@ TEST(CollectorFiles, DependOnWhatAHostRuns)
     EXPECT_EQ(files.size(), 4U);
     for (const CollectorFile &file : files)
         EXPECT_TRUE(allCollectorPaths("demo").contains(file.path)) << file.path.toStdString();
-    EXPECT_EQ(collectorTimers(project, project.hosts[1], withTls), QStringList{"collector_slow_demo.timer"});
+    EXPECT_EQ(collectorTimers(project, project.hosts[1]), QStringList{"collector_slow_demo.timer"});
     EXPECT_FALSE(collectorFiles(project, project.hosts[1], withTls).front().content.contains("/pgbackrest "));
-    EXPECT_EQ(collectorTimers(project, project.hosts[3], {}), QStringList{"collector_fast_demo.timer"});
+    EXPECT_TRUE(collectorTimers(project, project.hosts[3]).contains("collector_fast_demo.timer"));
     EXPECT_TRUE(
         collectorFiles(project, project.hosts[3], {}).front().content.contains("6432:/run/pgbouncer_demo@primary"));
     EXPECT_FALSE(files.front().content.contains("10.1.0.50"));
     project.pooler = {};
     project.haproxy = {};
-    EXPECT_TRUE(collectorFiles(project, project.hosts[3], {}).empty());
+    EXPECT_EQ(collectorTimers(project, project.hosts[3]), QStringList{"collector_slow_demo.timer"});
 }
 
 class CollectorScript : public testing::Test {
@@ -45,7 +45,8 @@ protected:
         const Command command =
             Command::script(hostScript("collect_metrics.sh"),
                             {folder.filePath("out"), "demo", "5432", folder.path(), "pg1,pg2", folder.path(), "here",
-                             secondLocation, "", poolers, virtualIp, "keepalived_demo.service", speed});
+                             secondLocation, "", poolers, virtualIp, "keepalived_demo.service", "a.service b.service",
+                             folder.filePath("watchdog"), speed});
         const ScriptRun ran = runHere(command, {}, folder.path());
         EXPECT_EQ(ran.status, 0) << ran.err.toStdString();
     }
@@ -136,14 +137,30 @@ TEST_F(CollectorScript, DoesNotGuessWhoHoldsTheVirtualIp)
     EXPECT_THAT(metrics("virtual_ip"), HasSubstr("howdah_collector_success{part=\"virtual_ip\"} 0\n"));
 }
 
+TEST_F(CollectorScript, ReportsDisabledUnitsAMissingWatchdogAndChecksThatFail)
+{
+    writeProgram(folder.path(), "psql", "echo 'psql: error: no server' >&2; exit 2\n");
+    writeProgram(folder.path(), "pgbackrest", "exit 1\n");
+    writeProgram(folder.path(), "systemctl", "[ \"$*\" != 'is-enabled b.service' ] || echo disabled\n");
+    run("slow");
+    EXPECT_THAT(metrics("host"),
+                testing::StartsWith("howdah_unit_disabled{unit=\"b.service\"} 1\nhowdah_watchdog_unusable 1\n"));
+    for (const std::string check : {"archive1", "backup1", "databases", "requirements"})
+        EXPECT_THAT(metrics(check.c_str()), HasSubstr("howdah_check_complete{check=\"" + check + "\"} 0\n"));
+    EXPECT_THAT(metrics("archive1"), Not(HasSubstr("finding")));
+}
+
 TEST_F(CollectorScript, ReadsEachRepositoryByItselfAndForgetsARemovedOne)
 {
+    writeProgram(folder.path(), "psql", "true\n");
+    writeProgram(folder.path(), "systemctl", "true\n");
     writeProgram(folder.path(), "pgbackrest", R"(case "$*" in *--repo=2*) exit 49 ;; esac
-echo '[{"status": {"code": 0}, "backup": [{"type": "full", "timestamp": {"stop": 10}}, {"type": "diff", "timestamp": {"stop": 20}}]}]'
+echo '[{"status": {"code": 0}, "backup": [{"type": "full", "timestamp": {"stop": 10}}, {"type": "diff", "error": true, "timestamp": {"stop": 20}}]}]'
 )");
     run("slow", "there");
     EXPECT_THAT(metrics("repo1"), HasSubstr("{repo=\"1\",type=\"full\"} 10\n"));
     EXPECT_THAT(metrics("repo1"), HasSubstr("{repo=\"1\",type=\"any\"} 20\n"));
+    EXPECT_THAT(metrics("repo1"), HasSubstr("howdah_backup_damaged{repo=\"1\"} 1\n"));
     EXPECT_THAT(metrics("repo2"), HasSubstr("howdah_backup_repository_readable{repo=\"2\"} 0\n"));
     run("slow");
     EXPECT_FALSE(QFile::exists(folder.filePath("out/repo2.prom")));

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/metrics/metrics_recipe.h"
 
+#include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/running_versions.h"
 #include "core/monitoring/collector.h"
 #include "core/plan/plan_text.h"
@@ -65,6 +66,10 @@ CollectorInputs collectorInputsOf(const PlanContext &context, const Host &host)
 {
     const QString &cluster = context.project.cluster;
     CollectorInputs inputs{context.platformOf(host).binDir, {}};
+    for (const ClusterService *service : servicesOn(context.project, host))
+        inputs.units << service->units(context.project);
+    if (inputs.units.removeOne(packagedHaproxy().unit))
+        inputs.units << haproxyInstance(cluster, context.factsOf(host)).unit;
     if (!context.project.security.tls)
         return inputs;
     for (const auto &[role, service] : {std::pair{Role::Postgres, "postgres"}, std::pair{Role::Etcd, "etcd"}}) {
@@ -89,7 +94,7 @@ void addCollectors(const PlanContext &context, const Host &host, StepBuilder &st
         paths << file.path;
     }
     HostFacts facts = context.factsOf(host);
-    const QStringList timers = collectorTimers(project, host, inputs);
+    const QStringList timers = collectorTimers(project, host);
     if (removeUnusedCollectors(project.cluster, facts, paths, step)) {
         step.add(Act::always(
             PlanText::tr("Recreate the directory of the collectors"),
@@ -98,8 +103,6 @@ void addCollectors(const PlanContext &context, const Host &host, StepBuilder &st
         for (const QString &timer : timers)
             facts.units.remove(timer);
     }
-    if (timers.isEmpty())
-        return;
     const bool changes = step.add(files);
     // A restart of a timer only runs the collector early, so it is not reported as an interruption.
     Check check = Service{.unit = timers.front(),
