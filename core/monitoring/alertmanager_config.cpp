@@ -173,7 +173,7 @@ Secret alertmanagerConfig(const Project &project, const QString &monitor, const 
         {"source_matchers", labelMatcher("severity", QStringLiteral("problem"))},
         {"target_matchers", labelMatcher("severity", QStringLiteral("warning"))},
         {"equal", YamlNode::List{YamlNode("alertname"), YamlNode("host"), YamlNode("mountpoint"), YamlNode("resource"),
-                                 YamlNode("database"), YamlNode("repo")}}};
+                                 YamlNode("database"), YamlNode("repo"), YamlNode("sequence"), YamlNode("setting")}}};
     return Secret(QByteArray(
         "# Written by Howdah. Changes are overwritten by the next deployment.\n"
         + emitYaml(

@@ -7305,10 +7305,6 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
         <translation>Clients können wieder darüber kommen.</translation>
     </message>
     <message>
-        <source>The service stays stopped until you start it or the host reboots.</source>
-        <translation>Es bleibt aus, bis es hier gestartet wird oder der Host neu startet.</translation>
-    </message>
-    <message>
         <source>Every member applies the change within loop_wait seconds.</source>
         <translation>Jedes Mitglied übernimmt es innerhalb von loop_wait Sekunden.</translation>
     </message>
@@ -8691,6 +8687,10 @@ MIT-Lizenz, die Howdah-Entwickler. Icons: Breeze, LGPL 3.</translation>
     <message>
         <source>Stop %1 on %2</source>
         <translation>%1 auf %2 stoppen</translation>
+    </message>
+    <message>
+        <source>The service stays stopped until you start it, deploy, or the host reboots.</source>
+        <translation>Der Dienst bleibt gestoppt, bis Sie ihn starten, das Projekt bereitstellen oder der Host neu startet.</translation>
     </message>
 </context>
 <context>

@@ -306,7 +306,7 @@ groups:
   - alert: subscription-failing
     expr: |
       max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{{node}}[5m]) and on (cluster, host) howdah:writer{{own}}) > 0.5
-      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{{node}}[20m]) and howdah_subscription_copy_failing{{node}} offset 20m)
+      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{{node}}[10m]) and howdah_subscription_copy_failing{{node}} offset 20m)
     for: 2m
     labels: {severity: warning}
     annotations:

@@ -23,7 +23,7 @@
       next_step: "Run howdahctl backup with --type full --repo [[ $labels.repo ]] now. Check for a bucket lifecycle rule with howdahctl check."
   - alert: archive-timeline
     expr: |
-      max by (cluster, repo) (howdah:repository_finding{cluster="{{cluster}}", finding="newest_timeline"})
+      max by (cluster, repo) (howdah:repository_finding{cluster="{{cluster}}", finding="foreign_timeline"})
       > on (cluster) group_left max by (cluster) (patroni_postgres_timeline{{patroni}} > 0 and on (cluster, host) howdah:leader{{own}})
     for: 2m
     labels: {severity: problem}
@@ -42,8 +42,8 @@
       next_step: "Check the pgBackRest log on the leader for the affected files, and keep the last good backup."
   - alert: check-incomplete
     expr: |
-      max by (cluster, host, check) (howdah_check_complete{{node}}) == 0 and on (cluster, host) howdah:writer{{own}}
-      unless on (cluster) howdah_backup_repository_readable{{node}} == 0
+      max by (cluster, host, check) (howdah_check_complete{{node}}) == 0 and on (cluster, host) howdah_postgres_up{{node}} == 1
+      unless on (cluster, host) howdah_backup_repository_readable{{node}} == 0
     for: 30m
     labels: {severity: warning}
     annotations:
@@ -67,18 +67,22 @@
     annotations:
       summary: "Sequence [[ $labels.sequence ]] in database [[ $labels.database ]] has used [[ $value | humanizePercentage ]] of its range."
       next_step: "Run howdahctl status for the statements that change it to bigint."
+  - record: howdah:md5_roles
+    expr: max by (cluster) (howdah_md5_roles{{node}}) or howdah:md5_roles{{own}}
   - alert: md5-password
-    expr: max by (cluster) (howdah_md5_roles{{node}}) > 0
+    expr: howdah:md5_roles{{own}} > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: "[[ $value ]] roles cannot log in, because they have MD5 passwords and pg_hba.conf requires SCRAM."
       next_step: "Run howdahctl status for their names, and set their passwords again."
+  - record: howdah:collation_mismatches
+    expr: max by (cluster) (howdah_collation_mismatches{{node}}) or howdah:collation_mismatches{{own}}
   - alert: collation-version
-    expr: max by (cluster, database) (howdah_collation_mismatch{{node}})
+    expr: howdah:collation_mismatches{{own}} > 0
     labels: {severity: warning}
     annotations:
-      summary: "The indexes of database [[ $labels.database ]] were built with another collation version, and can return wrong results."
+      summary: "[[ $value ]] collations have changed their version since their indexes were built. Queries can return wrong results."
       next_step: "Run howdahctl status for the REINDEX and REFRESH statements."
 
   # Members and hosts.

@@ -83,6 +83,8 @@ inhibit_rules:
       - resource
       - database
       - repo
+      - sequence
+      - setting
 receivers:
   - name: none
   - name: email

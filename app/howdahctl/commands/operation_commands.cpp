@@ -213,12 +213,16 @@ void OperationCommands::addCluster()
 void OperationCommands::addServices()
 {
     for (const bool starts : {true, false}) {
-        CLI::App *order = starts ? add("start", "Start a service on a host")
-                                 : add("stop", "Stop a service on a host until you start it or the host reboots");
+        CLI::App *order = starts
+                              ? add("start", "Start a service on a host")
+                              : add("stop", "Stop a service on a host until you start it, deploy, or the host reboots");
         arguments_.text(order, "host", given_.member, "Host name", hostKind)->required();
         arguments_.text(order, "service", given_.source, "Service; patroni includes PostgreSQL")
             ->required()
             ->check(CLI::IsMember(serviceNames()));
+        if (!starts)
+            arguments_.text(order, "--confirm", common_.confirm,
+                            "Cluster name, to confirm the loss of a logical replication slot", clusterKind);
         agreeing(order);
         order->callback([this, starts] { run(ServiceOrder{given_.member, findService(given_.source)->id, starts}); });
     }

@@ -186,8 +186,7 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
                                                   sight.input.now.addSecs(-sight.limits.backupOverdueHours * 3600LL));
         if (!when)
             continue;
-        // The schedule is in the hosts' zone; half a day of slack covers that.
-        const qint64 earliest = when->toSecsSinceEpoch() - sight.limits.backupOverdueHours * 3600LL;
+        const qint64 earliest = when->toSecsSinceEpoch() - timeZoneSlack;
         const bool made = std::any_of(backups.begin(), backups.end(), [&](const BackupStatus &backup) {
             return !backup.failed && backup.stopped >= earliest && (!full || backup.type == QLatin1String("full"));
         });

@@ -62,18 +62,6 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
     return disks;
 }
 
-std::optional<AlertLevel> levelOfBytes(const Mount &mount, double used, const AlertLimits &limits)
-{
-    const bool isHalf = used >= 0.5; // else it is small, and not full
-    if (used >= limits.diskProblemPercent / 100.0
-        || (isHalf && mount.available < (qint64{limits.freeProblemMegabytes} << 20)))
-        return AlertLevel::Problem;
-    if (used >= limits.diskWarningPercent / 100.0
-        || (isHalf && mount.available < (qint64{limits.freeWarningMegabytes} << 20)))
-        return AlertLevel::Warning;
-    return std::nullopt;
-}
-
 void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, std::vector<Alert> &found)
 {
     const Mount &mount = *disk.mount;
@@ -82,7 +70,7 @@ void addDisk(const QString &host, const Disk &disk, const AlertLimits &limits, s
     };
     if (mount.size > 0) {
         const double used = usedOf(mount.available, mount.size);
-        if (const std::optional<AlertLevel> level = levelOfBytes(mount, used, limits)) {
+        if (const std::optional<AlertLevel> level = diskLevel(mount, used, limits)) {
             found.push_back(alertOn(host, AlertKind::DiskFilling, *level,
                                     AlertText::tr("%1: %2 is %3 % full (%4 free).")
                                         .arg(host, mount.target)
@@ -139,6 +127,18 @@ void addRestoreSpace(const AlertInput &input, std::vector<Alert> &found)
 }
 
 } // namespace
+
+std::optional<AlertLevel> diskLevel(const Mount &mount, double used, const AlertLimits &limits)
+{
+    const bool isHalf = used >= 0.5; // else it is small, and not full
+    if (used >= limits.diskProblemPercent / 100.0
+        || (isHalf && mount.available < (qint64{limits.freeProblemMegabytes} << 20)))
+        return AlertLevel::Problem;
+    if (used >= limits.diskWarningPercent / 100.0
+        || (isHalf && mount.available < (qint64{limits.freeWarningMegabytes} << 20)))
+        return AlertLevel::Warning;
+    return std::nullopt;
+}
 
 std::optional<double> fullestDiskUsage(const Project &project, const Host &host, const HostFacts &facts)
 {

@@ -45,7 +45,7 @@ std::optional<Alert> overdueTest(const AlertSight &sight, const RestoreTestStatu
     if (!due)
         return std::nullopt;
     // The schedule is in the hosts' time zone.
-    const QDateTime earliest = due->addSecs(-sight.limits.backupOverdueHours * 3600LL);
+    const QDateTime earliest = due->addSecs(-timeZoneSlack);
     if (test.scheduledSince > earliest || (test.last && test.last->finished >= earliest))
         return std::nullopt;
     // A member that does not answer may have the record.

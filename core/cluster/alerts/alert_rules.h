@@ -13,6 +13,9 @@ struct AlertText {
     Q_DECLARE_TR_FUNCTIONS(howdah::Alerts)
 };
 
+/// A schedule is in the hosts' time zone, so its job may have run this many seconds before its time in UTC.
+inline constexpr qint64 timeZoneSlack = 12LL * 3600;
+
 struct AlertSight {
     const AlertInput &input;
     const AlertLimits &limits;
@@ -27,6 +30,9 @@ struct AlertSight {
 
 /// "pg2 says: FATAL: …"; "" = the services there that do not serve say nothing of a failure.
 [[nodiscard]] QString lastWordsOf(const AlertInput &input, const QString &host);
+
+/// The level of the alert for a filesystem of which the share `used`, 0 to 1, is in use.
+[[nodiscard]] std::optional<AlertLevel> diskLevel(const Mount &mount, double used, const AlertLimits &limits);
 
 /// The used share, 0 to 1, of the fullest filesystem that the disk alerts cover.
 [[nodiscard]] std::optional<double> fullestDiskUsage(const Project &project, const Host &host, const HostFacts &facts);

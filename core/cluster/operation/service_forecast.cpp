@@ -44,7 +44,13 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
                                   "same effect, but can be canceled.")
                             .arg(next.front().member)
                       : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
+    if (next.empty() || !next.front().can)
+        return;
     f.effects += logicalEffectsOfSwitchover(status);
+    if (std::vector<Loss> losses = slotsLostByPromotion({}, status); !losses.empty()) {
+        f.peril = {status.cluster, std::move(losses)};
+        f.danger = 3;
+    }
 }
 
 void stopEtcd(OperationForecast &f, const QString &host, const ClusterStatus &status)
@@ -164,7 +170,7 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     case ServiceId::Haproxy: stopHaproxy(f, order.host, status); break;
     default: stopOtherService(f, order, status);
     }
-    f.effects << Words::tr("The service stays stopped until you start it or the host reboots.");
+    f.effects << Words::tr("The service stays stopped until you start it, deploy, or the host reboots.");
     return f;
 }
 

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # shellcheck disable=SC2034 # the parts of the fact script read some of the variables
+# shellcheck disable=SC2031 # each part sets up its own session
 # DIRECTORY CLUSTER PORT BIN-DIRECTORY MEMBERS TEST-STATE LOCATION-1 LOCATION-2 CERTIFICATES POOLERS VIRTUAL-IP KEEPALIVED-UNIT UNITS
 # WATCHDOG fast|slow: writes one file for each part to node_exporter's textfile DIRECTORY. A setting is empty if the host does not have that service or repository.
 # MEMBERS are separated by commas, UNITS, CERTIFICATES and POOLERS (PORT:SOCKET-DIRECTORY) by spaces.

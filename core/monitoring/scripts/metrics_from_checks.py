@@ -4,6 +4,7 @@ archive, backup: check_repository.sh.   databases: check_databases.sh.   require
 """
 
 import collections
+import hashlib
 import json
 import sys
 from typing import Dict, List, Tuple
@@ -85,14 +86,15 @@ def report_repository(metrics: Metrics, check: str, repository: str, lines: List
         findings = {"missing_backup_files": int(listing["missing"][0].split()[0]) if listing["missing"] else 0}
     else:
         diverged, missing = check_archive(listing) if any(listing["backup"]) else (False, 0)
-        findings = {"diverged_backup": diverged, "missing_wal_files": missing, "newest_timeline": max(map(timeline_of, listing["entry"]), default=0)}
+        later = [number for number in map(timeline_of, listing["entry"]) if number > timeline_of(json.loads(listing["position"][0])["timeline"])]
+        findings = {"diverged_backup": diverged, "missing_wal_files": missing, "foreign_timeline": max(later, default=0)}
     for finding, value in findings.items():
         metrics.add("repository_finding", value, repo=repository, finding=finding)
 
 
 def report_databases(metrics: Metrics, lines: List[str]) -> None:
     rows = [json.loads(line) for line in lines if line.startswith("{")]
-    for row in sorted((row for row in rows if "used" in row), key=lambda row: -row["used"])[:MOST_SEQUENCES]:
+    for row in sorted((row for row in rows if "used" in row), key=lambda row: -float(row["used"]))[:MOST_SEQUENCES]:
         metrics.add("sequence_used_ratio", row["used"], database=row["database"], sequence=row["name"])
     for row in rows:
         if "md5" in row:
@@ -102,11 +104,12 @@ def report_databases(metrics: Metrics, lines: List[str]) -> None:
 
 
 def report_requirements(metrics: Metrics, lines: List[str]) -> None:
-    for fields in (line.split("\t") for line in lines):
-        if fields[0] == "requirement" and len(fields) == 6:
-            metrics.add("requirement_found", bool(fields[1]), kind=fields[2], name=fields[3])
-        elif fields[0] == "collation":
-            metrics.add("collation_mismatch", 1, database=fields[1])
+    for _, found, kind, name, setting, _ in (line.split("\t") for line in lines if line.startswith("requirement\t")):
+        if setting.endswith("_command"):  # what looks like a path there may be a secret
+            name = "%s of %s" % (hashlib.sha256(name.encode("utf-8", "replace")).hexdigest()[:6], setting)
+        metrics.add("requirement_found", bool(found), kind=kind, name=name)
+    if "primary" in lines and lines[-1] == "complete":
+        metrics.add("collation_mismatches", sum(line.startswith("collation\t") for line in lines))
 
 
 def main() -> None:

@@ -19,7 +19,7 @@ waiting AS ($ready_files_sql),
 patroni (config) AS ($patroni_config_sql),
 risks (risk) AS MATERIALIZED ($risks_sql),
 slot AS (SELECT s.* FROM risks, jsonb_to_recordset(nullif(risk -> 'slots', 'null'))
-    AS s(name text, physical bool, active bool, lost bool, synced bool, retained bigint)),
+    AS s(name text, physical bool, active bool, lost bool, synced bool)),
 subscription AS (SELECT s.* FROM risks, jsonb_to_recordset(nullif(risk -> 'subscriptions', 'null'))
     AS s(name text, database text, enabled bool, failing bool, asynchronous bool)),
 fact (metric, label, text, value) AS (
@@ -34,7 +34,7 @@ fact (metric, label, text, value) AS (
         extract(epoch FROM now() - coalesce(last_archived_time, pg_postmaster_start_time()))::bigint FROM pg_stat_archiver
     UNION ALL SELECT 'slot_active', 'slot', name, active::int FROM slot
     UNION ALL SELECT 'slot_lost', 'slot', name, lost::int FROM slot
-    UNION ALL SELECT 'slot_retained_bytes', 'slot', name, retained FROM slot
+    UNION ALL SELECT 'slot_retained_bytes', 'slot', slot_name::text, greatest(lsn - restart_lsn, 0) FROM pg_replication_slots, server WHERE NOT temporary
     UNION ALL SELECT 'slot_left', 'slot', name, 1 FROM slot, server, patroni
         WHERE standby AND NOT physical AND lost IS NOT TRUE AND synced IS NOT TRUE AND config -> 'slots' ? name IS NOT TRUE
     UNION ALL SELECT 'slot_withheld', 'slot', key, 1 FROM patroni, jsonb_each(config -> 'withheld_slots')
@@ -66,5 +66,6 @@ fact (metric, label, text, value) AS (
         ('recovery_min_apply_delay', '0')) AS known (name, safe) USING (name)
     UNION ALL SELECT 'setting_overridden', 'setting', name, 1 FROM setting WHERE is_own AND CASE
         WHEN name IN ('archive_command', 'archive_mode') THEN value <> CASE wanted WHEN 'true' THEN 'on' WHEN 'false' THEN 'off' ELSE wanted END
-        ELSE (name, value) = ('default_transaction_read_only', 'on') OR name = 'synchronous_standby_names' AND value <> '' END)
+        WHEN name = 'default_transaction_read_only' THEN lower(value) IN ('on', 'true', 'yes', '1')
+        ELSE name = 'synchronous_standby_names' AND value <> '' END)
 $metric_lines_sql"

@@ -300,7 +300,7 @@ groups:
   - alert: subscription-failing
     expr: |
       max by (cluster, subscription) (avg_over_time(howdah_postgres_subscription_failing{job="demo-node"}[5m]) and on (cluster, host) howdah:writer{cluster="demo"}) > 0.5
-      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{job="demo-node"}[20m]) and howdah_subscription_copy_failing{job="demo-node"} offset 20m)
+      or max by (cluster, subscription) (count_over_time(howdah_subscription_copy_failing{job="demo-node"}[10m]) and howdah_subscription_copy_failing{job="demo-node"} offset 20m)
     for: 2m
     labels: {severity: warning}
     annotations:
@@ -476,7 +476,7 @@ groups:
       next_step: "Run howdahctl backup with --type full --repo {{ $labels.repo }} now. Check for a bucket lifecycle rule with howdahctl check."
   - alert: archive-timeline
     expr: |
-      max by (cluster, repo) (howdah:repository_finding{cluster="demo", finding="newest_timeline"})
+      max by (cluster, repo) (howdah:repository_finding{cluster="demo", finding="foreign_timeline"})
       > on (cluster) group_left max by (cluster) (patroni_postgres_timeline{job="demo-patroni"} > 0 and on (cluster, host) howdah:leader{cluster="demo"})
     for: 2m
     labels: {severity: problem}
@@ -495,8 +495,8 @@ groups:
       next_step: "Check the pgBackRest log on the leader for the affected files, and keep the last good backup."
   - alert: check-incomplete
     expr: |
-      max by (cluster, host, check) (howdah_check_complete{job="demo-node"}) == 0 and on (cluster, host) howdah:writer{cluster="demo"}
-      unless on (cluster) howdah_backup_repository_readable{job="demo-node"} == 0
+      max by (cluster, host, check) (howdah_check_complete{job="demo-node"}) == 0 and on (cluster, host) howdah_postgres_up{job="demo-node"} == 1
+      unless on (cluster, host) howdah_backup_repository_readable{job="demo-node"} == 0
     for: 30m
     labels: {severity: warning}
     annotations:
@@ -520,18 +520,22 @@ groups:
     annotations:
       summary: "Sequence {{ $labels.sequence }} in database {{ $labels.database }} has used {{ $value | humanizePercentage }} of its range."
       next_step: "Run howdahctl status for the statements that change it to bigint."
+  - record: howdah:md5_roles
+    expr: max by (cluster) (howdah_md5_roles{job="demo-node"}) or howdah:md5_roles{cluster="demo"}
   - alert: md5-password
-    expr: max by (cluster) (howdah_md5_roles{job="demo-node"}) > 0
+    expr: howdah:md5_roles{cluster="demo"} > 0
     for: 10m
     labels: {severity: warning}
     annotations:
       summary: "{{ $value }} roles cannot log in, because they have MD5 passwords and pg_hba.conf requires SCRAM."
       next_step: "Run howdahctl status for their names, and set their passwords again."
+  - record: howdah:collation_mismatches
+    expr: max by (cluster) (howdah_collation_mismatches{job="demo-node"}) or howdah:collation_mismatches{cluster="demo"}
   - alert: collation-version
-    expr: max by (cluster, database) (howdah_collation_mismatch{job="demo-node"})
+    expr: howdah:collation_mismatches{cluster="demo"} > 0
     labels: {severity: warning}
     annotations:
-      summary: "The indexes of database {{ $labels.database }} were built with another collation version, and can return wrong results."
+      summary: "{{ $value }} collations have changed their version since their indexes were built. Queries can return wrong results."
       next_step: "Run howdahctl status for the REINDEX and REFRESH statements."
 
   # Members and hosts.

@@ -75,13 +75,28 @@ TEST(ArchiveMetrics, AgreeWithStatus)
         const ArchiveCheck check = checkArchive(listing);
         outcomes.insert({check.backupDiverged, check.missing.count > 0});
         const std::string metrics = runHere(program, text + "complete\n", folder.path()).out.toStdString();
-        for (const auto &[finding, value] : {std::pair<std::string, qint64>{"diverged_backup", check.backupDiverged},
-                                             {"missing_wal_files", check.missing.count},
-                                             {"newest_timeline", check.newestTimeline}})
+        for (const auto &[finding, value] :
+             {std::pair<std::string, qint64>{"diverged_backup", check.backupDiverged},
+              {"missing_wal_files", check.missing.count},
+              {"foreign_timeline", check.newestTimeline > check.timeline ? check.newestTimeline : 0}})
             EXPECT_THAT(metrics, testing::HasSubstr(finding + "\",repo=\"1\"} " + std::to_string(value) + "\n"))
                 << text.toStdString();
     }
     EXPECT_EQ(outcomes.size(), 3U);
+}
+
+TEST(RequirementMetrics, HideThePathsOfACommand)
+{
+    const QTemporaryDir folder;
+    const Command program =
+        Command::script("exec python3 -I -S -c \"$1\" requirements ''", {hostScript("metrics_from_checks.py")});
+    const QByteArray output = "primary\nrequirement\t\tfile\t/"
+                              "fake+key\tarchive_command\t\nrequirement\tyes\tlibrary\tpostgis\t\tdatabase app\n"
+                              "collation\tapp\t\t2.36\t2.41\ncomplete\n";
+    const QByteArray metrics = runHere(program, output, folder.path()).out;
+    EXPECT_FALSE(metrics.contains("fake+key"));
+    for (const char *line : {" of archive_command\"} 0\n", "name=\"postgis\"} 1\n", "howdah_collation_mismatches 1\n"})
+        EXPECT_TRUE(metrics.contains(line)) << metrics.toStdString();
 }
 
 } // namespace

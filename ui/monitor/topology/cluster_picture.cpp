@@ -1,6 +1,7 @@
 #include "ui/monitor/topology/cluster_picture.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/alerts/alert_rules.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/status/member_detail.h"
@@ -48,10 +49,9 @@ std::vector<DiskUse> disksOf(const Project &project, const HostFacts &facts)
         if (mount.size <= 0)
             continue;
         const double used = 1 - static_cast<double>(mount.available) / static_cast<double>(mount.size);
-        disks.push_back({mount.target, mount.size, used,
-                         used >= 0.97   ? State::Problem
-                         : used >= 0.90 ? State::Warning
-                                        : State::Ok});
+        const std::optional<AlertLevel> level = diskLevel(mount, used, project.thresholds);
+        const State state = level == AlertLevel::Problem ? State::Problem : level ? State::Warning : State::Ok;
+        disks.push_back({mount.target, mount.size, used, state});
     }
     return disks;
 }

@@ -72,6 +72,7 @@ TEST(LogicalAlerts, AReplicaNeedsAUsableCopyOfEachDeclaredSlot)
     EXPECT_EQ(losses({"pg3"}), 0U);
     EXPECT_EQ(losses({"pg2"}), 1U);
     EXPECT_EQ(losses({{}, QDateTime::currentDateTimeUtc().addDays(1)}), 1U);
+    EXPECT_EQ(forecast(ServiceOrder{"pg1"}, cluster.project, cluster.status()).peril.losses.size(), 1U);
     cluster.facts["pg3"].live.reset();
     EXPECT_EQ(losses({"pg3"}), 1U);
 }

@@ -43,6 +43,18 @@ TEST_F(Picture, OfAHealthyClusterHasNothingToSay)
     EXPECT_EQ(picture.member("pg1")->age.text, "2 s old");
 }
 
+TEST_F(Picture, DisksAreJudgedByTheThresholdsOfTheProject)
+{
+    Mount &disk = sample_.host("pg2").mounts[1];
+    disk.available = disk.size / 20;
+    EXPECT_EQ(of(sample_).member("pg2")->state, State::Warning);
+    sample_.project.thresholds.diskWarningPercent = 96;
+    EXPECT_EQ(of(sample_).member("pg2")->state, State::Ok);
+    sample_.project.thresholds.diskWarningPercent = 80;
+    sample_.project.thresholds.diskProblemPercent = 90;
+    EXPECT_EQ(of(sample_).member("pg2")->state, State::Problem);
+}
+
 TEST_F(Picture, WithoutAWordOfTheLeaderTheClusterIsUnsettled)
 {
     static_cast<void>(of(sample_));
