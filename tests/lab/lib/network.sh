@@ -33,7 +33,8 @@ network_refuse_conflict() {
 network_up() {
     network_blackhole
     if ! network_bridge_is_ours; then
-        ip link add name "$LAB_BRIDGE" type bridge stp_state 0 forward_delay 0
+        # Without an address of its own, a bridge takes that of a port, and changes it when that host loses power.
+        ip link add name "$LAB_BRIDGE" address 02:68:6f:77:00:01 type bridge stp_state 0 forward_delay 0
         ip link set dev "$LAB_BRIDGE" alias "$LAB_DIR"
     fi
     # An IPv6 address would let hosts meet beside the addresses that tests cut.
