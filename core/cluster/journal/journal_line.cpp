@@ -6,6 +6,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QJsonObject>
 
 namespace howdah {
 
@@ -27,6 +28,25 @@ QString journalField(const QJsonValue &value)
     for (const QJsonValue byte : value.toArray())
         bytes += static_cast<char>(byte.toInt());
     return value.toString(QString::fromUtf8(bytes));
+}
+
+/// etcd logs a JSON object: "WARNING: lost leader (remote-peer-id=8e9e05c52164694d)". Other messages are returned as they are.
+QString readableMessage(const QString &message)
+{
+    QJsonObject entry = message.startsWith(u'{') ? QJsonDocument::fromJson(message.toUtf8()).object() : QJsonObject();
+    if (!entry.value(u"msg").isString() || !entry.value(u"level").isString())
+        return message;
+    const QString level = entry.take(u"level").toString().toUpper();
+    const QString text =
+        (level == u"WARN" ? QStringLiteral("WARNING") : level) + QLatin1String(": ") + entry.take(u"msg").toString();
+    for (const char *noise : {"ts", "caller", "logger", "stacktrace"})
+        entry.remove(QLatin1String(noise));
+    QStringList fields;
+    for (auto field = entry.constBegin(); field != entry.constEnd(); ++field) {
+        const QByteArray json = QJsonDocument(QJsonArray{field.value()}).toJson(QJsonDocument::Compact);
+        fields << field.key() + u'=' + field.value().toString(QString::fromUtf8(json.mid(1).chopped(1)));
+    }
+    return fields.isEmpty() ? text : QStringLiteral("%1 (%2)").arg(text, fields.join(QStringLiteral(", ")));
 }
 
 } // namespace
@@ -76,8 +96,10 @@ JournalLine parseJournalLine(const QString &line)
     const qint64 when = field("__REALTIME_TIMESTAMP").toLongLong() / 1000;
     if (when <= 0)
         return {0, line};
-    return {when, QStringLiteral("%1[%2]: %3").arg(field("SYSLOG_IDENTIFIER"), field("_PID"), field("MESSAGE")),
-            field("__CURSOR")};
+    return {
+        when,
+        QStringLiteral("%1[%2]: %3").arg(field("SYSLOG_IDENTIFIER"), field("_PID"), readableMessage(field("MESSAGE"))),
+        field("__CURSOR")};
 }
 
 } // namespace howdah

@@ -20,10 +20,9 @@ namespace {
 
 LineLevel severityOf(const QString &text)
 {
-    if (text.contains(QLatin1String("WARNING")) || text.contains(QLatin1String("\"warn\"")))
+    if (text.contains(QLatin1String("WARNING")))
         return LineLevel::Warning;
-    for (const char *word :
-         {"ERROR", "FATAL", "PANIC", "CRITICAL", "Failed", "failed", "ALERT", R"("level":"error")"}) {
+    for (const char *word : {"ERROR", "FATAL", "PANIC", "CRITICAL", "Failed", "failed", "ALERT"}) {
         if (text.contains(QLatin1String(word)))
             return LineLevel::Error;
     }
@@ -103,11 +102,18 @@ QLayout *LogsTab::makeSearch()
     search->setAccessibleName(tr("Find in log"));
     search->setClearButtonEnabled(true);
     auto *bad = new QCheckBox(tr("Only &warnings and errors"));
+    auto *fold = new QCheckBox(tr("Fold repeats"));
+    fold->setChecked(true);
+    connect(fold, &QCheckBox::toggled, this, [this](bool folds) {
+        folds_ = folds;
+        showLines(0);
+    });
     status_->setWordWrap(true);
     status_->setAlignment(Qt::AlignRight | Qt::AlignVCenter);
     auto *row = new QHBoxLayout;
     row->addWidget(search, 1);
     row->addWidget(bad);
+    row->addWidget(fold);
     row->addWidget(status_, 2);
     connect(search, &QLineEdit::textChanged, log_, &LogView::setSearch);
     connect(search, &QLineEdit::returnPressed, this, [this] { log_->findNext(); });
@@ -216,21 +222,30 @@ void LogsTab::showLines(std::size_t first)
     const auto dayOf = [](const HostLine &line) { return QDateTime::fromMSecsSinceEpoch(line.when).date(); };
     const auto nextDay = [&](const HostLine &line) { return dayOf(line).addDays(1).startOfDay().toMSecsSinceEpoch(); };
     constexpr quint8 nobody = 255;
-    qint64 midnight = first == 0 ? 0 : nextDay(all[first - 1]);
+    if (first == 0) {
+        log_->clear();
+        folder_ = {};
+        midnight_ = 0;
+    }
+    std::vector<FoldedLine> shown;
+    if (folds_)
+        shown = folder_.fold(std::span(all).subspan(first));
+    else
+        std::ranges::transform(std::span(all).subspan(first), std::back_inserter(shown),
+                               [](const HostLine &line) { return FoldedLine{line}; });
     std::vector<LogLine> lines;
-    for (const HostLine &line : std::span(all).subspan(first)) {
+    for (const auto &[line, repeats] : shown) {
         const auto host = static_cast<quint8>(line.host);
-        if (line.when >= midnight) {
+        if (line.when >= midnight_) {
             lines.push_back({0, dayOf(line).toString(Qt::ISODate), LineLevel::Normal, LineMark::Note, nobody});
-            midnight = nextDay(line);
+            midnight_ = nextDay(line);
         }
         if (line.isCut)
             lines.push_back(
                 {0, tr("Earlier entries from this host were not loaded"), LineLevel::Warning, LineMark::Note, host});
-        lines.push_back({line.when, line.text, severityOf(line.text), LineMark::None, host});
+        const QString count = repeats == 0 ? QString() : QStringLiteral("(%1×) ").arg(repeats + 1);
+        lines.push_back({line.when, count + line.text, severityOf(line.text), LineMark::None, host});
     }
-    if (first == 0)
-        log_->clear();
     log_->append(lines);
 }
 

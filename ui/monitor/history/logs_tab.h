@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/history/log_watch.h"
+#include "core/history/repeat_folder.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 #include "ui/monitor/monitor_tab.h"
@@ -52,6 +53,9 @@ private:
     LogView *log_;
     QDateTime until_; ///< invalid = now, and what comes
     MergedLog merged_;
+    RepeatFolder folder_;
+    bool folds_ = true;
+    qint64 midnight_ = 0; ///< the end of the day of the last line that is shown
     QTimer drain_;
     bool again_ = false;      ///< something else was chosen while hosts are read
     bool isComplete_ = false; ///< the lines up to until_ have been read, so they survive a visit to another tab

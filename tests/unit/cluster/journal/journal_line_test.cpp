@@ -2,6 +2,9 @@
 
 #include <gtest/gtest.h>
 
+#include <QJsonDocument>
+#include <QJsonObject>
+
 namespace howdah::test::journal_line_test {
 namespace {
 
@@ -12,6 +15,20 @@ TEST(JournalLine, has_its_time_and_no_host)
               (JournalLine{1763867678250, "patroni[812]: INFO: no action", "s=1"}));
     EXPECT_TRUE(
         parseJournalLine(R"({"__REALTIME_TIMESTAMP": "1000", "MESSAGE": [255, 111, 107]})").text.endsWith("ok"));
+}
+
+TEST(JournalLine, ShowsTheJsonOfEtcdAsText)
+{
+    const auto shown = [](const char *message) {
+        const QJsonObject entry{
+            {"__REALTIME_TIMESTAMP", "1000"}, {"SYSLOG_IDENTIFIER", "etcd"}, {"_PID", "7"}, {"MESSAGE", message}};
+        return parseJournalLine(QJsonDocument(entry).toJson()).text;
+    };
+    EXPECT_EQ(
+        shown(
+            R"({"level":"warn","ts":"2026-05-01T10:00:00Z","caller":"a.go:1","msg":"slow","took":"2s","peers":[1,2]})"),
+        "etcd[7]: WARNING: slow (peers=[1,2], took=2s)");
+    EXPECT_EQ(shown(R"({"order":1})"), R"(etcd[7]: {"order":1})");
 }
 
 TEST(JournalLine, of_another_form_is_text)

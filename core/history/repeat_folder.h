@@ -1,0 +1,30 @@
+#pragma once
+
+#include "core/history/merged_log.h"
+
+#include <QHash>
+
+#include <span>
+
+namespace howdah {
+
+struct FoldedLine {
+    HostLine line;
+    int repeats = 0; ///< the hidden lines that it stands for
+};
+
+/// Shows a host's message once in five minutes. Lines are the same if they differ only in their timestamps.
+class RepeatFolder {
+public:
+    /// Call with consecutive parts of a log. Repeats of a line from an earlier part are counted on its next occurrence that is shown.
+    [[nodiscard]] std::vector<FoldedLine> fold(std::span<const HostLine> lines);
+
+private:
+    struct Shown {
+        qint64 when = 0;
+        int uncounted = 0;
+    };
+    QHash<QString, Shown> shown_;
+};
+
+} // namespace howdah

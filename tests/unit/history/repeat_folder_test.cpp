@@ -1,0 +1,31 @@
+#include "core/history/repeat_folder.h"
+
+#include <gtest/gtest.h>
+
+namespace howdah::test::repeat_folder_test {
+namespace {
+
+std::vector<int> repeatsOf(RepeatFolder &folder, const std::vector<HostLine> &lines)
+{
+    std::vector<int> repeats;
+    for (const FoldedLine &line : folder.fold(lines))
+        repeats.push_back(line.repeats);
+    return repeats;
+}
+
+TEST(RepeatFolder, CountsEveryHiddenLineOnceAndKeepsHostsAndMessagesApart)
+{
+    const QString idle = "patroni[1]: 2026-05-01 10:00:%1,120 INFO: no action";
+    RepeatFolder folder;
+    EXPECT_EQ(repeatsOf(folder, {{1000, 0, idle.arg(10)},
+                                 {2000, 0, "patroni[1]: recovery stops at 2026-05-01 10:00:00"},
+                                 {3000, 1, idle.arg(10)},
+                                 {4000, 0, idle.arg(20)},
+                                 {5000, 0, "patroni[1]: recovery stops at 2026-05-01 11:00:00"}}),
+              (std::vector{1, 0, 0, 0}));
+    EXPECT_TRUE(repeatsOf(folder, {{6000, 0, idle.arg(30)}, {7000, 0, idle.arg(40)}}).empty());
+    EXPECT_EQ(repeatsOf(folder, {{301'000, 0, idle.arg(50)}}), std::vector{2});
+}
+
+} // namespace
+} // namespace howdah::test::repeat_folder_test
