@@ -130,6 +130,7 @@ TEST(HostScripts, python_is_ascii)
 TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exists)
 {
     QMap<QString, QString> scripts = scriptFiles();
+    scripts.insert(filesIn({"core"}, {"*.sql"}));
     scripts.removeIf([](const auto &file) { return file.key().startsWith("core/programs/howdah/"); });
     QStringList used;
     const auto collect = [&](const QMap<QString, QString> &files, const char *pattern) {
@@ -144,7 +145,7 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
         EXPECT_TRUE(scripts.contains(path)) << path.toStdString();
         path = path.section('/', -1);
     }
-    collect(filesIn({"core"}, {"*.cpp"}), R"re("(\w+\.(?:sh|py|pl))")re");
+    collect(filesIn({"core"}, {"*.cpp"}), R"re("(\w+\.(?:sh|py|pl|sql))")re");
     used.removeDuplicates();
     used.sort();
 
