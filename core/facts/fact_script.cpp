@@ -111,6 +111,8 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("recovery"), request.recovery ? 1 : 0);
     head += variable(QStringLiteral("scope"), request.scope);
     head += variable(QStringLiteral("etcd_data"), request.etcdDataDirectory);
+    head += variable(QStringLiteral("lock_directory"), request.lockDirectory);
+    head += variable(QStringLiteral("state_directory"), request.stateDirectory);
     head += list(QStringLiteral("packages"), withoutOptions(request.packages));
     head += list(QStringLiteral("units"), unitNames(request.units));
     head += list(QStringLiteral("users"), withoutOptions(request.users));

@@ -4,6 +4,7 @@
 #include "core/facts/host/firewall_facts.h"
 #include "core/facts/host/network_facts.h"
 #include "core/facts/live/live_facts.h"
+#include "core/facts/live/operation_facts.h"
 #include "core/facts/member/member_facts.h"
 #include "core/facts/observed.h"
 #include "core/facts/postgres/packaged_cluster.h"
@@ -241,6 +242,7 @@ struct HostFacts {
     std::vector<DataPart> dataParts{}; ///< with FactRequest::sizes
     /// Path → bytes, of the data directories and parts that a restore has left unfinished. The size is 0 without FactRequest::sizes.
     QMap<QString, qint64> partialCopies{};
+    OperationFacts operations{}; ///< with FactRequest::lockDirectory and stateDirectory
 
     [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
     {
@@ -306,6 +308,8 @@ struct FactRequest {
     QMap<int, QString> poolers{};
     /// The databases whose extensions are read; absent = all. With a list, MemberFacts also skips the databases if there are many.
     std::optional<QStringList> databases{};
+    QString lockDirectory{};  ///< also the runs that hold a lock in it; "" = do not ask
+    QString stateDirectory{}; ///< also the unfinished deployment and upgrade that it records; "" = do not ask
     bool operator==(const FactRequest &) const = default;
 };
 

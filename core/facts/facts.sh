@@ -9,7 +9,7 @@
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
 # only_patroni, history, proxies, proxy_cluster, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository,
 # virtual_ip, virtual_router_id, virtual_ip_cluster, wanted_databases (a condition on pg_database),
-# measure_data, and a function with_LIST for each list of the request, which runs its arguments with the entries appended.
+# lock_directory, state_directory, measure_data, and a function with_LIST for each list of the request, which runs its arguments with the entries appended.
 # This file is enough for only_patroni, the most frequent poll. all_facts.sh adds the other parts.
 #
 # Output: noise, then "howdah-facts 1 MARK", then sections "== MARK NAME" with bytes up to the next one, "== MARK end" last.
@@ -18,6 +18,7 @@
 
 . core/tools/scripts/find_psql.sh
 . core/facts/live/patroni_api.sh
+. core/facts/live/operations.sh
 
 have() { command -v "$1" >/dev/null 2>&1; }
 
@@ -387,12 +388,14 @@ main() {
     printf '\nhowdah-facts 1 %s\n' "$mark"
 
     host 2>/dev/null
+    live_runs # again at the end, because a run may begin or end meanwhile
     # First those that are answered while the rest goes on.
     listeners
     patroni
     [ "$only_patroni" = 1 ] || the_rest
     answers
     resident_answers
+    live_runs
     frame clock
     clock clock
     frame end
@@ -432,6 +435,7 @@ the_rest() {
     network
     cached_sections stable_facts
     with_users users
+    unfinished_runs
     # Whoever watches a host asks every few seconds: what seldom changes, and what opens each of its disks, is left out.
     carried
     [ "$live" != 0 ] || devices

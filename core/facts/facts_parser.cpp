@@ -212,6 +212,7 @@ Result<HostFacts> parseFacts(const QString &host, const QByteArray &output)
     HostFacts facts;
     facts.host = host;
     addPackages(*sections, facts);
+    facts.operations = parseOperations(*sections);
     for (const auto add : {addHost, addUnits, addDisks, addFiles, addServices}) {
         if (const Result<> added = add(*sections, facts); !added)
             return ofHost(added.error());

@@ -110,7 +110,7 @@ Error unfinishedUpgrade(const QString &cluster, const UpgradeState &state)
                         ? PlanText::tr("the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished")
                         : PlanText::tr("the upgrade of cluster %1 from PostgreSQL %2 to %3 has not finished"))
                        .arg(cluster, QString::number(state.from), QString::number(state.to)),
-                   PlanText::tr("Run %1 first (desktop app: Cluster > Major upgrade).").arg(state.command()));
+                   PlanText::tr("Run %1 first (desktop app: Maintenance > Major upgrade).").arg(state.command()));
 }
 
 std::optional<Error> refusalOfInterruptedUpgrade(const Project &project, const ClusterFacts &facts)

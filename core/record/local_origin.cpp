@@ -117,6 +117,11 @@ ProjectOrigin originOf(const QString &projectId, const QString &file)
     return origin;
 }
 
+bool remembersRevision(const QString &projectId)
+{
+    return !rememberedRevisions(projectId).isEmpty();
+}
+
 void rememberRevision(const QString &projectId, const QString &file, const QString &revisionId)
 {
     const QString path = QFileInfo(file).canonicalFilePath();

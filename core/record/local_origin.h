@@ -15,6 +15,9 @@ inline constexpr int everyRevision = std::numeric_limits<int>::max();
 /// Remembers that the file is based on this revision. A failure is ignored: the next deployment then infers the revision.
 void rememberRevision(const QString &projectId, const QString &file, const QString &revisionId);
 
+/// Has this computer begun a deployment of the project, or pulled it from a cluster?
+[[nodiscard]] bool remembersRevision(const QString &projectId);
+
 /// Where files from the hosts are stored for this project.
 [[nodiscard]] QString pulledFilesFolder(const QString &projectId);
 

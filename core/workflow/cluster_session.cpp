@@ -116,7 +116,8 @@ ClusterFacts ClusterSession::poll(const std::stop_token &stop)
     return found.facts;
 }
 
-Result<> ClusterSession::lock(const QString &task, bool allHosts, bool deploys, const std::stop_token &stop)
+Result<> ClusterSession::lock(const QString &task, const QString &activity, bool allHosts, bool deploys,
+                              const std::stop_token &stop)
 {
     if (lock_)
         return {};
@@ -139,8 +140,9 @@ Result<> ClusterSession::lock(const QString &task, bool allHosts, bool deploys, 
     }
     if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)
         return fail(all.error());
-    Result<RunLock> taken =
-        RunLock::take(transports_, task, stop, options_.notify, {.names = runLockNames(project_, allHosts || deploys)});
+    Result<RunLock> taken = RunLock::take(
+        transports_, task, stop, options_.notify,
+        {.names = runLockNames(project_, allHosts || deploys), .activity = project_.cluster + u' ' + activity});
     if (!taken)
         return fail(taken.error());
     lock_.emplace(std::move(*taken));

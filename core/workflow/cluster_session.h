@@ -39,7 +39,8 @@ public:
     /// Keeps every other Howdah from changing the hosts. `task` is what that one is told. With `allHosts`, a host that cannot be reached
     /// is an error; otherwise it is left out. Does nothing if the hosts are locked already. Only the runner calls it.
     /// With `allHosts` or `deploys`, other clusters cannot deploy to a shared load balancer either.
-    [[nodiscard]] Result<> lock(const QString &task, bool allHosts, bool deploys, const std::stop_token &stop);
+    [[nodiscard]] Result<> lock(const QString &task, const QString &activity, bool allHosts, bool deploys,
+                                const std::stop_token &stop);
     void unlock();
     /// Have the hosts been locked by this session without a break since that time?
     [[nodiscard]] bool isLockedSince(const QDateTime &time) const { return lock_ && locked_ <= time; }

@@ -21,7 +21,8 @@ Result<> lockFor(const WorkflowInfo &info, ClusterSession &session, const std::s
 {
     if (info.locks == WorkflowInfo::Locks::None)
         return {};
-    return session.lock(info.task, info.locks == WorkflowInfo::Locks::AllHosts, info.isDeployment, stop);
+    return session.lock(info.task, info.activity.isEmpty() ? info.name : info.activity,
+                        info.locks == WorkflowInfo::Locks::AllHosts, info.isDeployment, stop);
 }
 
 Result<Snapshot> takeSnapshot(const Workflow &workflow, ClusterSession &session, PlanInputs inputs,

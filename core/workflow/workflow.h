@@ -55,6 +55,8 @@ struct WorkflowInfo {
     /// Howdah's files are gone from the hosts afterwards, so a successful run adds nothing to the history there.
     bool removesHowdah = false;
     QString leavingHost{}; ///< the history is not written there, because the run removes it from that host
+    /// "KIND [MEMBER]", by which `status` and Monitor name the run (cluster_operation.cpp); "" = `name`.
+    QString activity{};
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps

@@ -1,6 +1,7 @@
 #include "ui/document/cluster_monitor.h"
 
 #include "core/cluster/journal/host_history.h"
+#include "core/cluster/status/cluster_operation.h"
 #include "ui/document/hand_over.h"
 
 #include <algorithm>
@@ -48,6 +49,9 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         // What its server did was seen beside a Patroni that has gone since, and may have ended it.
         if (!facts.patroni && before->patroni)
             before->live.reset();
+        // A run that has ended stays until the facts that it explains are read again.
+        if (!facts.operations.runs.empty())
+            before->operations.runs = std::move(facts.operations.runs);
         before->patroni = std::move(facts.patroni);
         before->patroniCluster = std::move(facts.patroniCluster);
         return std::move(*before);
@@ -78,6 +82,8 @@ void ClusterMonitor::begin(const Project &project)
     lags_.clear();
     lastLeader_.clear();
     leaderSeen_ = {};
+    synchronous_.clear();
+    leaderChange_.reset();
     unsettledSince_.reset();
     facts_.clear();
     alerts_.clear();
@@ -215,14 +221,37 @@ void ClusterMonitor::conclude()
     const ClusterStatus before = std::exchange(status_, clusterStatus(project_, facts_));
     if (judged_)
         log_.compare(before, status_, when);
-    if (!status_.leader.isEmpty()) {
-        lastLeader_ = status_.leader;
-        leaderSeen_ = std::max({leaderSeen_, host(status_.leader).answered, when.addSecs(-status_.patroni.ttl)});
-    }
+    if (!status_.leader.isEmpty())
+        followLeader(when);
     addLags(latest_);
     judge(latest_);
     chooseSpeed(latest_);
     Q_EMIT changed();
+}
+
+void ClusterMonitor::followLeader(const QDateTime &when)
+{
+    const auto responds = [this](const QString &member) { return facts_.value(member).patroni.has_value(); };
+    const QDateTime seen = std::max({leaderSeen_, host(status_.leader).answered, when.addSecs(-status_.patroni.ttl)});
+    if (!lastLeader_.isEmpty() && lastLeader_ != status_.leader) {
+        const std::optional<ClusterOperation> operation = operationOf(project_, facts_);
+        const bool isPlanned =
+            operation && operation->reach != OperationReach::Nothing && operation->kind != u"failover";
+        const bool isFailure = !isPlanned && project_.findHost(lastLeader_) != nullptr && !responds(lastLeader_);
+        leaderChange_ = LeaderChange{lastLeader_, status_.leader, leaderSeen_,
+                                     seen,        isFailure,      synchronous_.contains(status_.leader)};
+        leaderSeen_ = seen;
+    } else if (responds(status_.leader) || !leaderSeen_.isValid() || !facts_.contains(status_.leader)) {
+        leaderSeen_ = seen;
+    }
+    lastLeader_ = status_.leader;
+    if (!responds(status_.leader))
+        return;
+    synchronous_.clear();
+    for (const MemberStatus &member : status_.members) {
+        if (member.role == MemberRole::SyncStandby)
+            synchronous_ << member.name;
+    }
 }
 
 void ClusterMonitor::judge(qint64 when)
@@ -243,9 +272,9 @@ void ClusterMonitor::judge(qint64 when)
     }
     for (const Alert &alert : alerts_) {
         const bool known = std::any_of(now.begin(), now.end(), [&](const Alert &old) {
-            return isSame(alert, old) && old.level == AlertLevel::Problem;
+            return isSame(alert, old) && old.level == AlertLevel::Problem && !old.isExpected;
         });
-        if (alert.level != AlertLevel::Problem || known)
+        if (alert.level != AlertLevel::Problem || alert.isExpected || known)
             continue;
         log_.add({JournalEntry::Kind::Raised, alert.since, {}, alert.host, alert.what, {}});
         Q_EMIT alertRaised(alert);

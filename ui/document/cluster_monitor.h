@@ -23,6 +23,16 @@ struct MonitoredHost {
     [[nodiscard]] bool isLost() const { return error.has_value(); }
 };
 
+/// A change of the leader that Monitor has seen.
+struct LeaderChange {
+    QString from;
+    QString to;
+    QDateTime lastSeen;          ///< of `from` as the leader, UTC
+    QDateTime firstSeen;         ///< of `to` as the leader, UTC
+    bool isFailure = false;      ///< `from` had stopped responding, and no operation explains that
+    bool wasSynchronous = false; ///< `to` was a synchronous replica when `from` last responded
+};
+
 /// A live cluster as it was seen last: every figure comes from a sample with a time. Members that nobody lists are missing, not gone.
 class ClusterMonitor final : public QObject {
     Q_OBJECT
@@ -57,6 +67,7 @@ public:
     /// as long as its lease lasts (ttl): the time is that of its own last answer.
     [[nodiscard]] const QString &lastLeader() const { return lastLeader_; }
     [[nodiscard]] const QDateTime &leaderSeen() const { return leaderSeen_; }
+    [[nodiscard]] const std::optional<LeaderChange> &leaderChange() const { return leaderChange_; } ///< the last one
     /// Does nobody lead, or does the leader's host keep silent, while another member can take over? Then the next seconds matter, and hosts
     /// are asked more often for a while.
     [[nodiscard]] bool isUnsettled(qint64 now) const;
@@ -74,6 +85,7 @@ private:
     void begin(const Project &project);
     void take(const HostSample &sample);
     void conclude();
+    void followLeader(const QDateTime &when);
     void addLags(qint64 when);
     void chooseSpeed(qint64 now);
     void judge(qint64 when);
@@ -95,6 +107,8 @@ private:
     bool judged_ = false;    ///< was the cluster looked at as a whole?
     QString lastLeader_;
     QDateTime leaderSeen_;
+    QStringList synchronous_; ///< the replicas that were, when the leader last responded
+    std::optional<LeaderChange> leaderChange_;
     std::optional<qint64> unsettledSince_;
     int generation_ = 0; ///< samples of an earlier watch are dropped
     std::unique_ptr<ClusterWatch> watch_;

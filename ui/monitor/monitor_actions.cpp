@@ -2,6 +2,7 @@
 
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/status/cluster_operation.h"
 #include "core/plan/context.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/monitor/backups/backup_dialog.h"
@@ -108,6 +109,11 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     testRestore = make(QStringLiteral("backup"), tr("Te&st restore…"),
                        [this] { open(new RestoreTestDialog(workspace_, window_)); });
     restore = make(QStringLiteral("edit-undo"), tr("Poin&t-in-time recovery…"), [this] { restoreTo({}); });
+    recoverTable = make(QStringLiteral("edit-undo"), tr("Recover a table or &database…"), [this] {
+        restoreTo({});
+        if (auto *dialog = qobject_cast<RestoreDialog *>(dialog_))
+            dialog->choose(RestoreDialog::Choice::Extract);
+    });
     keptCopies = make(QStringLiteral("document-open"), tr("&Kept copies…"), [this] {
         auto *dialog = new KeptCopiesDialog(workspace_, readOnly_, window_);
         open(dialog);
@@ -247,7 +253,12 @@ void MonitorActions::updateCluster()
             break;
     }
     judge(failover, seen(Failover{candidate}));
-    judge(pause, status.paused ? seen(Resume{}) : seen(Pause{}));
+    OperationForecast pausing = status.paused ? seen(Resume{}) : seen(Pause{});
+    // A major upgrade and a restore pause the cluster, and resume it themselves.
+    if (const auto operation = operationOf(workspace_.monitor.project(), workspace_.monitor.facts());
+        operation && operation->reach == OperationReach::Data)
+        pausing.refused = Error{ErrorKind::Blocked, operationText(*operation, QDateTime::currentDateTimeUtc()), {}, {}};
+    judge(pause, pausing);
     pause->setText(status.paused ? tr("&Resume…") : tr("&Pause…"));
     pause->setIcon(
         icon(status.paused ? QStringLiteral("media-playback-start") : QStringLiteral("media-playback-pause")));
@@ -334,6 +345,8 @@ void MonitorActions::updateBackups()
     if (back.refused && status.leader.isEmpty() && project.backup.type != RepositoryType::None)
         back.refused->what = tr("The cluster has no leader. Use Cluster > Recover… first");
     judge(restore, back);
+    back.title = tr("Recover a table or a database from a backup, while the cluster keeps running");
+    judge(recoverTable, back);
 }
 
 void MonitorActions::trigger(QAction *action, const QString &subject)

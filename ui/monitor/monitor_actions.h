@@ -41,6 +41,7 @@ public:
     QAction *backUp;
     QAction *testRestore;
     QAction *restore;
+    QAction *recoverTable;
     QAction *keptCopies;
     QAction *logs;          ///< changes nothing, as the next
     QAction *copyFacts;     ///< of the selected host

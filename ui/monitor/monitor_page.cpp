@@ -165,7 +165,7 @@ void MonitorPage::connectParts()
             [this](const QPoint &place) { showMenu(table_->viewport()->mapToGlobal(place)); });
     connect(switch_, &ViewSwitch::chosen, this, [this](int view) { showView(static_cast<View>(view)); });
     connect(banner_, &MonitorBanner::resumeRequested, actions_->pause, &QAction::trigger);
-    connect(banner_, &MonitorBanner::reviewRequested, actions_, &MonitorActions::reviewRequested);
+    connect(banner_, &MonitorBanner::actionRequested, this, &MonitorPage::goOut);
     connect(inspector_, &Inspector::restartRequested, actions_->restart, &QAction::trigger);
     connect(inspector_, &Inspector::failoverRequested, actions_, &MonitorActions::failOverTo);
     connect(inspector_, &Inspector::logsRequested, this, &MonitorPage::showLogs);
@@ -315,6 +315,7 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
         return actions_->pause;
     switch (definitionOf(alert.kind).action) {
     case AlertAction::Failover: return actions_->failover;
+    case AlertAction::ResumeOperation: return alert.subject == u"deploy" ? nullptr : actions_->upgrade;
     case AlertAction::ReleaseSlot: return actions_->releaseSlot;
     case AlertAction::KeptCopies: return actions_->keptCopies;
     case AlertAction::CancelSwitchover: return actions_->cancelSwitchover;
@@ -331,7 +332,8 @@ void MonitorPage::goOut(const Alert &alert)
 {
     if (!alert.host.isEmpty())
         select(alert.host);
-    if (definitionOf(alert.kind).action == AlertAction::Review)
+    if (definitionOf(alert.kind).action == AlertAction::Review
+        || (alert.kind == AlertKind::OperationInterrupted && wayOut(alert) == nullptr))
         Q_EMIT actions_->reviewRequested();
     else if (definitionOf(alert.kind).action == AlertAction::Activity)
         showTab(MonitorTabs::Activity);
@@ -384,7 +386,8 @@ void MonitorPage::refresh()
     graph_->select(selected_);
     inspector_->show(picture_, monitor, selected_, now);
     actions_->update();
-    inspector_->setAllowed(actions_->restart->isEnabled(), actions_->failover->isEnabled());
+    inspector_->setAllowed(actions_->restart->isEnabled(),
+                           actions_->failover->isEnabled() && !picture_.expectsOutage());
     banner_->setAllowed(actions_->pause->isEnabled());
     watch_->show(picture_, monitor, now);
     if (!placed_ && !picture_.members.empty()) {

@@ -28,7 +28,7 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       clock_(mutedLabel()),
       stop_(new QPushButton(tr("&Stop…"))),
-      nothing_(new Card(tr("Nothing is deployed yet"))),
+      nothing_(new Card(tr("No deployment is running"))),
       bar_(new StepBar),
       lanes_(new LaneView(timeline_)),
       stopQuestion_(new InlineQuestion(Tone::Warn)),

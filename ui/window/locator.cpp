@@ -19,6 +19,13 @@ QString shownAs(const Target &target)
     return target.detail.isEmpty() ? target.text : QStringLiteral("%1   %2").arg(target.text, target.detail);
 }
 
+/// Shows its whole model, which Locator::search() has filtered.
+class UnfilteredCompleter final : public QCompleter {
+public:
+    using QCompleter::QCompleter;
+    [[nodiscard]] QStringList splitPath(const QString & /*path*/) const override { return {QString()}; }
+};
+
 } // namespace
 
 Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
@@ -30,14 +37,13 @@ Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     addAction(icon(QStringLiteral("edit-find")), QLineEdit::LeadingPosition);
     setMinimumWidth(200);
     setMaximumWidth(260);
-    auto *completer = new QCompleter(this);
+    auto *completer = new UnfilteredCompleter(this);
     completer->setModel(new QStringListModel(completer));
-    completer->setCaseSensitivity(Qt::CaseInsensitive);
-    completer->setFilterMode(Qt::MatchContains);
     completer->setMaxVisibleItems(14);
     completer->popup()->setMinimumWidth(400); // there is as much room to the window's edge
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this](const QString &text) {
+        search(text);
         if (!text.isEmpty() && this->completer()->completionCount() == 0)
             QToolTip::showText(mapToGlobal(rect().bottomLeft()), tr("No matches."), this);
         else
@@ -46,14 +52,27 @@ Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     connect(completer, qOverload<const QString &>(&QCompleter::activated), this, &Locator::run, Qt::QueuedConnection);
 }
 
+void Locator::search(const QString &query)
+{
+    const QStringList words = query.split(u' ', Qt::SkipEmptyParts);
+    QStringList named;
+    QStringList others;
+    for (const Target &target : current_) {
+        const QString known = shownAs(target) + u' ' + target.keywords;
+        if (!std::ranges::all_of(words, [&](const QString &word) { return known.contains(word, Qt::CaseInsensitive); }))
+            continue;
+        const bool isNamed = query.size() > 2 && target.text.startsWith(query, Qt::CaseInsensitive);
+        (isNamed ? named : others) << shownAs(target);
+    }
+    named += others;
+    named.removeDuplicates(); // several fields of the file are one table
+    qobject_cast<QStringListModel *>(completer()->model())->setStringList(named);
+}
+
 void Locator::focusInEvent(QFocusEvent *event)
 {
     current_ = targets_();
-    QStringList texts;
-    for (const Target &target : current_)
-        texts << shownAs(target);
-    texts.removeDuplicates(); // several fields of the file are one table
-    static_cast<QStringListModel *>(completer()->model())->setStringList(texts);
+    search(text());
     QLineEdit::focusInEvent(event);
     // What there is to find is seen before anything is typed.
     if (event->reason() != Qt::PopupFocusReason && text().isEmpty())

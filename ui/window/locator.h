@@ -12,9 +12,10 @@ struct Target {
     QString text;   ///< "Check hosts", "pg2"
     QString detail; ///< where it is, its shortcut
     std::function<void()> go;
+    QString keywords{}; ///< other words that find it
 };
 
-/// The field that goes to or runs anything by its name (Ctrl+K).
+/// The field that goes to or runs anything by the words of its name, in any order, or by its keywords (Ctrl+K).
 class Locator final : public QLineEdit {
     Q_OBJECT
 
@@ -27,6 +28,7 @@ protected:
     void keyPressEvent(QKeyEvent *event) override;
 
 private:
+    void search(const QString &query);
     void run(const QString &shown);
 
     std::function<std::vector<Target>()> targets_;

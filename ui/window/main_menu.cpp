@@ -15,12 +15,40 @@
 
 namespace howdah::ui {
 
+namespace {
+
+constexpr auto keywordsProperty = "keywords";
+
+/// The other words by which the locator finds the entry.
+QAction *withKeywords(QAction *action, const QString &keywords)
+{
+    action->setProperty(keywordsProperty, keywords);
+    return action;
+}
+
+void addTargets(QList<QAction *> entries, std::vector<Target> &found)
+{
+    while (!entries.isEmpty()) {
+        QAction *action = entries.takeFirst();
+        if (action->isSeparator() || !action->isEnabled() || !action->isVisible())
+            continue;
+        if (action->menu() == nullptr)
+            found.push_back({action->text().remove(QLatin1Char('&')),
+                             action->shortcut().toString(QKeySequence::NativeText), [action] { action->trigger(); },
+                             action->property(keywordsProperty).toString()});
+        else if (action->menu()->objectName() != u"recent") // the window adds all projects
+            entries = action->menu()->actions() + entries;
+    }
+}
+
+} // namespace
+
 MainMenu::MainMenu(QMenuBar &bar, Workspace &workspace, MonitorActions &actions, QWidget *window)
     : QObject(window), bar_(bar), help_(new ContextHelp(window, [this] { return helpPage_ ? helpPage_() : QString(); }))
 {
     fillFile(*bar_.addMenu(tr("&File")));
     fillEdit(*bar_.addMenu(tr("&Edit")), workspace);
-    fillView(*bar_.addMenu(tr("&View")));
+    fillView(*bar_.addMenu(tr("&View")), actions);
     fillOperations(workspace, actions);
     help_->fillMenu(*bar_.addMenu(tr("&Help")));
 }
@@ -44,16 +72,7 @@ void MainMenu::setRecent(const RecentProjects &recent)
 std::vector<Target> MainMenu::targets() const
 {
     std::vector<Target> found;
-    for (const QAction *menu : bar_.actions()) {
-        if (!menu->isEnabled())
-            continue;
-        for (QAction *action : menu->menu()->actions()) {
-            if (action->isSeparator() || action->menu() != nullptr || !action->isEnabled() || !action->isVisible())
-                continue;
-            found.push_back({action->text().remove(QLatin1Char('&')),
-                             action->shortcut().toString(QKeySequence::NativeText), [action] { action->trigger(); }});
-        }
-    }
+    addTargets(bar_.actions(), found);
     for (const QString &page : manualPages())
         found.push_back({manualTitle(page), tr("in the manual"), [this, page] { help_->open(page); }});
     return found;
@@ -71,6 +90,7 @@ void MainMenu::fillFile(QMenu &menu)
     file_.create = add(menu, "document-new", tr("&New cluster"), QKeySequence::New);
     file_.open = add(menu, "document-open", tr("&Open…"), QKeySequence::Open);
     file_.recent = menu.addMenu(tr("Open &recent"));
+    file_.recent->setObjectName(QStringLiteral("recent"));
     menu.addSeparator();
     file_.save = add(menu, "document-save", tr("&Save"), QKeySequence::Save);
     file_.saveAs = add(menu, "document-save", tr("Save &as…"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
@@ -106,7 +126,7 @@ void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
             &MainMenu::settingsWanted);
 }
 
-void MainMenu::fillView(QMenu &menu)
+void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
 {
     QAction *clusters = add(menu, "view-list-details", tr("All &clusters"), QKeySequence(Qt::CTRL | Qt::Key_0));
     connect(clusters, &QAction::triggered, this, &MainMenu::clustersChosen);
@@ -118,8 +138,13 @@ void MainMenu::fillView(QMenu &menu)
     connect(backups, &QAction::triggered, this, &MainMenu::backupsChosen);
     ofProject_ << clusters << setUp << monitor << backups;
     menu.addSeparator();
+    menu.addActions({withKeywords(actions.charts, tr("graphs, metrics, history, performance")),
+                     withKeywords(actions.allLogs, tr("journal, errors, messages"))});
+    QMenu *steps = menu.addMenu(tr("Set up s&tep"));
     for (const Step step : allSteps) {
-        QAction *action = menu.addAction(icon(iconName(step)), title(step));
+        QAction *action = steps->addAction(icon(iconName(step)), title(step));
+        if (step == Step::Review)
+            withKeywords(action, tr("plan, apply or deploy changes, pull or merge the project from the cluster"));
         action->setShortcut(QKeySequence(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(step))));
         connect(action, &QAction::triggered, this, [this, step] { Q_EMIT stepChosen(step); });
         ofProject_ << action;
@@ -142,19 +167,29 @@ QMenu *MainMenu::addProjectMenu(const QString &title)
     return menu;
 }
 
-void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document)
+void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document, const MonitorActions &actions)
 {
-    const auto offer = [&](const char *picture, const QString &text, Maintenance task) {
-        QAction *action = add(menu, picture, text);
+    const auto offer = [&](const char *picture, const QString &text, Maintenance task, const QString &keywords = {}) {
+        QAction *action = withKeywords(add(menu, picture, text), keywords);
         connect(action, &QAction::triggered, this, [this, task] { Q_EMIT maintenanceChosen(task); });
         return action;
     };
-    offer("view-refresh", tr("Update pac&kages…"), Maintenance::Update);
-    offer("lock", tr("Rotate pass&words…"), Maintenance::RotatePasswords);
-    QAction *renew = offer("view-refresh", tr("Re&new certificates…"), Maintenance::RenewCertificates);
-    QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority);
+    offer("view-refresh", tr("Update pac&kages…"), Maintenance::Update,
+          tr("minor upgrade, patch, reboot, operating system"));
+    menu.addAction(withKeywords(actions.upgrade, tr("pg_upgrade, new PostgreSQL version, rollback")));
+    menu.addSeparator();
+    offer("lock", tr("Rotate pass&words…"), Maintenance::RotatePasswords, tr("change password, secrets"));
+    QAction *renew =
+        offer("view-refresh", tr("Re&new certificates…"), Maintenance::RenewCertificates, QStringLiteral("TLS, SSL"));
+    QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority,
+                               tr("TLS, SSL, certificate authority"));
+    menu.addSeparator();
+    menu.addAction(actions.report);
+    fillAlerting(menu, document);
+    menu.addSeparator();
     QAction *giveBack = offer("edit-undo", tr("Undo adoption of existin&g servers…"), Maintenance::GiveBack);
-    offer("edit-delete", tr("Decommission cluster…"), Maintenance::Decommission);
+    offer("edit-delete", tr("Decommission cluster…"), Maintenance::Decommission,
+          tr("delete, destroy, uninstall, shut down"));
     const auto follow = [&document, renew, authority, giveBack] {
         const Project &project = document.project();
         for (QAction *action : {renew, authority}) {
@@ -187,34 +222,44 @@ void MainMenu::fillAlerting(QMenu &menu, const ProjectDocument &document)
 void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
 {
     QMenu *cluster = addProjectMenu(tr("&Cluster"));
-    cluster->addActions({actions.switchover, actions.cancelSwitchover, actions.failover, actions.drill});
+    cluster->addAction(withKeywords(actions.clients, tr("connection string, URL, JDBC, show password")));
     cluster->addSeparator();
-    cluster->addActions({actions.pause, actions.configure, actions.drift});
-    cluster->addAction(actions.recover);
+    cluster->addActions({withKeywords(actions.switchover, tr("promote, move or change the leader, primary")),
+                         actions.cancelSwitchover, withKeywords(actions.failover, tr("promote, emergency, primary")),
+                         withKeywords(actions.drill, tr("test high availability"))});
     cluster->addSeparator();
-    cluster->addActions({actions.addReplica, actions.replaceHost});
-    connect(add(*cluster, "list-remove", tr("Re&move host…")), &QAction::triggered, this,
-            [this] { Q_EMIT maintenanceChosen(Maintenance::RemoveHost); });
+    cluster->addActions({withKeywords(actions.pause, tr("maintenance mode, automatic failover")),
+                         withKeywords(actions.configure, tr("change parameters, settings, postgresql.conf, Patroni")),
+                         actions.drift,
+                         withKeywords(actions.recover, tr("repair, start the cluster, power failure, quorum"))});
     cluster->addSeparator();
-    cluster->addAction(actions.upgrade);
-    fillMaintenance(*cluster, workspace.document);
-    cluster->addSeparator();
-    cluster->addActions({actions.clients, actions.charts, actions.allLogs, actions.report});
-    fillAlerting(*cluster, workspace.document);
+    cluster->addActions(
+        {withKeywords(actions.addReplica, tr("new standby, member, node, scale out")), actions.replaceHost});
+    connect(withKeywords(add(*cluster, "list-remove", tr("Re&move host…")), tr("delete a replica, member, node")),
+            &QAction::triggered, this, [this] { Q_EMIT maintenanceChosen(Maintenance::RemoveHost); });
     connect(cluster, &QMenu::aboutToShow, &actions, &MonitorActions::update); // work may have begun or ended since
 
     QMenu *member = addProjectMenu(tr("&Member"));
-    member->addActions(
-        {actions.restart, actions.cancelRestart, actions.reload, actions.reinitialize, actions.services});
+    member->addActions({withKeywords(actions.restart, tr("rolling restart of PostgreSQL")), actions.cancelRestart,
+                        actions.reload, withKeywords(actions.reinitialize, tr("rebuild or resynchronize a replica")),
+                        actions.services});
     member->addSeparator();
     member->addActions(
-        {actions.activity, actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
+        {withKeywords(actions.activity, tr("sessions, locks, blocking or slow queries, kill or cancel a query")),
+         actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
 
     QMenu *backups = addProjectMenu(tr("&Backups"));
-    backups->addActions({actions.backUp, actions.testRestore, actions.restore, actions.keptCopies});
+    backups->addActions(
+        {withKeywords(actions.backUp, tr("create a backup")), withKeywords(actions.testRestore, tr("verify a backup")),
+         withKeywords(actions.restore, tr("restore a backup, PITR")),
+         withKeywords(actions.recoverTable, tr("restore a dropped or deleted table, undo")), actions.keptCopies});
     backups->addSeparator();
     QAction *settings = add(*backups, "view-calendar-day", tr("&Repository, schedule and retention"));
     connect(settings, &QAction::triggered, this, [this] { Q_EMIT stepChosen(Step::Backups); });
+
+    QMenu *maintenance = addProjectMenu(tr("Maintenance"));
+    fillMaintenance(*maintenance, workspace.document, actions);
+    connect(maintenance, &QMenu::aboutToShow, &actions, &MonitorActions::update);
 }
 
 } // namespace howdah::ui

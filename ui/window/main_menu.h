@@ -32,7 +32,7 @@ struct FileActions {
     QAction *quit = nullptr;
 };
 
-/// The menu bar. What an entry does is the window's; those of Cluster, Member and Backups are the monitor's own actions.
+/// The menu bar. What an entry does is the window's; most of those of Cluster, Member and Backups are the monitor's own actions.
 class MainMenu final : public QObject {
     Q_OBJECT
 
@@ -66,9 +66,9 @@ Q_SIGNALS:
 private:
     void fillFile(QMenu &menu);
     void fillEdit(QMenu &menu, Workspace &workspace);
-    void fillView(QMenu &menu);
+    void fillView(QMenu &menu, const MonitorActions &actions);
     void fillOperations(Workspace &workspace, MonitorActions &actions);
-    void fillMaintenance(QMenu &menu, const ProjectDocument &document);
+    void fillMaintenance(QMenu &menu, const ProjectDocument &document, const MonitorActions &actions);
     void fillAlerting(QMenu &menu, const ProjectDocument &document);
     QMenu *addProjectMenu(const QString &title);
     QAction *add(QMenu &menu, const char *picture, const QString &text, const QKeySequence &shortcut = {});

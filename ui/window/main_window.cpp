@@ -1,5 +1,6 @@
 #include "ui/window/main_window.h"
 
+#include "core/record/local_origin.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/secrets/vault_card.h"
@@ -145,8 +146,7 @@ void MainWindow::showMode(int mode)
         backups_->refresh();
         stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
     } else {
-        // A running cluster stays monitored. A deployment restarts services on purpose, and reports its own progress.
-        if (!workspace_->hasServed() || (workspace_->deployment.isRunning() && !workspace_->deployment.isScheduled()))
+        if (!workspace_->hasServed()) // a running cluster stays monitored
             monitor_->stop();
         stack_->setCurrentWidget(setup_);
         updateTitles();
@@ -197,7 +197,9 @@ void MainWindow::showProject()
     keeper_->begin();
     updateTitles();
     // What runs is opened for how it is; whoever was changing the design goes on with that.
-    if (workspace_->hasServed() && !workspace_->document.isModified())
+    // Only Monitor shows that a first deployment was interrupted.
+    if ((workspace_->hasServed() || remembersRevision(workspace_->document.project().id))
+        && !workspace_->document.isModified())
         showMonitor();
 }
 

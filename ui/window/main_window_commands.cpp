@@ -16,6 +16,7 @@
 #include "ui/wizard/setup_view.h"
 
 #include <QAction>
+#include <QApplication>
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -33,7 +34,7 @@ void MainWindow::connectMenu()
     connect(menu_->file().save, &QAction::triggered, this, [this] { files_->save(); });
     connect(menu_->file().saveAs, &QAction::triggered, this, [this] { files_->saveAs(); });
     connect(menu_->file().closeProject, &QAction::triggered, this, &MainWindow::closeProject);
-    connect(menu_->file().quit, &QAction::triggered, this, &QWidget::close);
+    connect(menu_->file().quit, &QAction::triggered, this, &QApplication::closeAllWindows);
     connect(menu_, &MainMenu::projectChosen, this, &MainWindow::openProject);
     connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
     connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });

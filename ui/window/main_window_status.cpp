@@ -3,6 +3,7 @@
 #include "ui/window/main_window.h"
 
 #include "ui/document/files/recent_projects.h"
+#include "ui/monitor/monitor_page.h"
 #include "ui/widgets/text.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notifier.h"
@@ -53,8 +54,11 @@ void MainWindow::connectWork()
     connect(&workspace_->deployment, &Deployment::finished, this, [this] {
         const StepStatus status = statusOf(Step::Deploy, *workspace_);
         const QString text = QStringLiteral("%1: %2").arg(workspace_->document.title(), status.line);
-        const bool isMonitored = workspace_->monitor.isWatching();
-        status_->say(status.state, status.state != State::Ok || isMonitored ? text : tr("%1; not monitored").arg(text));
+        if (hasProject() && (workspace_->hasServed() || status.state == State::Ok)) {
+            monitor_->start();
+            workspace_->monitor.lookAgain();
+        }
+        status_->say(status.state, text);
         updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });
@@ -67,8 +71,7 @@ void MainWindow::showDeployed()
     if (!hasProject() || stack_->currentWidget() != setup_ || workspace_->monitor.isWatching())
         return;
     const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
-    modeBar_->setProject(workspace_->document.title(), deployed.state,
-                         deployed.state == State::Ok ? tr("%1; not monitored").arg(deployed.line) : deployed.line);
+    modeBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
 }
 
 void MainWindow::markProduction()

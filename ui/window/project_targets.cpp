@@ -31,11 +31,13 @@ void addFields(SetupView &setup, const std::function<void(Step)> &goTo, std::vec
     const QStringList names = fieldLabels().keys();
     for (const QString &name : names) {
         const FieldLabel field = fieldLabels().value(name);
-        found.push_back({field.label, field.page, [&setup, goTo, name] {
+        found.push_back({field.label, field.page,
+                         [&setup, goTo, name] {
                              goTo(stepOf(name));
                              if (auto *page = qobject_cast<FormPage *>(setup.page(stepOf(name))))
                                  page->reveal(name);
-                         }});
+                         },
+                         name == u"postgres.databases" ? Words::tr("add or create a database, owner, user") : name});
     }
 }
 

@@ -6,6 +6,7 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/base/pause.h"
+#include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
 #include "core/remote/polling.h"
 
@@ -24,6 +25,7 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
     if (common.json) {
         QJsonObject all = toJson(status);
         all.insert(QStringLiteral("alerts"), toJson(alerts));
+        all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);

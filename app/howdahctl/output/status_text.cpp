@@ -1,6 +1,7 @@
 #include "app/howdahctl/output/status_text.h"
 
 #include "core/cluster/config/setting_text.h"
+#include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/unit_state.h"
@@ -224,6 +225,8 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
     QString text = QStringLiteral("%1: %2%3\n")
                        .arg(status.cluster, isHealthy ? QStringLiteral("healthy") : QStringLiteral("NOT healthy"),
                             status.paused ? QStringLiteral(", paused: no automatic failover") : QString());
+    if (const std::optional<ClusterOperation> operation = operationOf(project, facts))
+        text += operationText(*operation, QDateTime::currentDateTimeUtc()) + u'\n';
     text += QStringLiteral("Members\n");
     for (const MemberStatus &member : status.members)
         text += memberLine(member);

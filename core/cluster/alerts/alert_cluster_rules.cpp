@@ -100,14 +100,26 @@ std::optional<Alert> notDeployed(const AlertInput &input)
             if (isPatroni && unit->load != QLatin1String("not-found"))
                 return false;
         }
-        return isKnown && !host.patroni && !host.patroniCluster && host.control.isEmpty();
+        return isKnown && !host.patroni && !host.patroniCluster;
     };
     const std::vector<const Host *> members = input.project.withRole(Role::Postgres);
-    const bool isNowhere = std::all_of(members.begin(), members.end(), [&](const Host *member) {
-        return input.facts.contains(member->name) && isBare(input.facts.value(member->name));
-    });
-    if (members.empty() || !isNowhere)
+    const auto everyMember = [&](const auto &holds) {
+        return !members.empty() && std::ranges::all_of(members, [&](const Host *member) {
+            return input.facts.contains(member->name) && holds(input.facts.value(member->name));
+        });
+    };
+    if (!everyMember(isBare))
         return std::nullopt;
+    if (!everyMember([](const HostFacts &host) { return host.control.isEmpty(); })) {
+        // Decommissioning keeps the data, and removes the services and the deployment record.
+        if (input.project.isForeign()
+            || !everyMember([](const HostFacts &host) { return !host.operations.deployment; }))
+            return std::nullopt;
+        return about(AlertKind::Decommissioned, AlertLevel::Notice,
+                     AlertText::tr("Cluster %1 is decommissioned.").arg(input.project.cluster),
+                     AlertText::tr("its members have their data directories, but no services"),
+                     AlertText::tr("Remove the data directories and the backups when you no longer need them."));
+    }
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
                  AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},
                  AlertText::tr("Deploy it from the Review page of the desktop app, or with howdahctl deploy."));

@@ -91,6 +91,8 @@ void addConnections(const AlertSight &sight,
                     std::vector<Alert> &found); ///< does a client get in, and for how much longer?
 void addDisks(const AlertSight &sight, std::vector<Alert> &found);
 void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< clocks, certificates, hosts not reached
+/// Adds the running or unfinished operation, and replaces the advice of the alerts in `found` that it can cause.
+void addOperation(const AlertInput &input, std::vector<Alert> &found);
 /// A pause that goes on for long becomes a problem.
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits);
 

@@ -10,6 +10,7 @@ enum class AlertAction {
     Logs,
     Activity,
     Review,
+    ResumeOperation,
     Failover,
     Resume,
     CancelSwitchover,

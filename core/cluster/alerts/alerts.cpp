@@ -75,9 +75,10 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addRestoreTestAlerts(sight, found);
         addHostAlerts(sight, found);
     }
+    addOperation(input, found);
     for (Alert &alert : found) {
         keepTime(alert, before, input.now);
-        if (alert.kind == AlertKind::Paused)
+        if (alert.kind == AlertKind::Paused && !alert.isExpected)
             judgePause(alert, input.now, limits);
         if (alert.kind == AlertKind::VirtualIpMissing || alert.kind == AlertKind::VirtualIpDuplicate)
             confirmVirtualIpAlert(alert, input);
@@ -111,6 +112,7 @@ QJsonArray toJson(const std::vector<Alert> &alerts)
                            {QStringLiteral("next"), alert.next},       {QStringLiteral("host"), alert.host}};
         object.insert(QStringLiteral("since"),
                       alert.orEarlier ? QJsonValue() : QJsonValue(alert.since.toString(Qt::ISODate)));
+        object.insert(QStringLiteral("expected"), alert.isExpected);
         array.append(object);
     }
     return array;

@@ -17,6 +17,9 @@ enum class AlertKind {
     NobodyReached,
     HostNotReached,
     NotDeployed,
+    Decommissioned,
+    OperationRunning,
+    OperationInterrupted,
     NoLeader,
     QuorumLost,
     QuorumWeak,
@@ -100,13 +103,14 @@ enum class AlertKind {
 struct Alert {
     AlertKind kind = AlertKind::NoLeader;
     AlertLevel level = AlertLevel::Warning;
-    QString subject;        ///< host, disk, file; "" = the cluster. With the kind it says which alert this is
-    QString host;           ///< whom it is about; "" = the cluster
-    QString what;           ///< one sentence with the figures
-    QString cause;          ///< as far as it is known; may be empty
-    QString next;           ///< what to do
-    QDateTime since;        ///< UTC
-    bool orEarlier = false; ///< it was so already when the cluster was looked at first
+    QString subject;         ///< host, disk, file; "" = the cluster. With the kind it says which alert this is
+    QString host;            ///< whom it is about; "" = the cluster
+    QString what;            ///< one sentence with the figures
+    QString cause;           ///< as far as it is known; may be empty
+    QString next;            ///< what to do
+    QDateTime since;         ///< UTC
+    bool orEarlier = false;  ///< it was so already when the cluster was looked at first
+    bool isExpected = false; ///< an operation of Howdah can cause it, so `next` suggests no repair
     bool operator==(const Alert &) const = default;
 };
 

@@ -271,6 +271,7 @@ Result<RunLock> RunLock::take(const Transports &transports, const QString &task,
     run->folder = folderOf(options);
     QDir().mkpath(run->folder);
     run->identity = newIdentity(task, run->folder);
+    run->identity.activity = options.activity;
     run->note = note;
     forgetTheDead(run->folder);
     run->mark = markAt(run->folder, run->identity.token);

@@ -9,13 +9,16 @@
 
 namespace howdah {
 
+inline constexpr auto runLockDirectory = "/run/howdah";
+
 struct RunLockOptions {
-    QString directory = QStringLiteral("/run/howdah"); ///< on the hosts
-    QString account = QStringLiteral("root");          ///< that owns it
-    std::chrono::seconds reconnectLimit{20};           ///< for a connection that was lost before the run
+    QString directory = QLatin1String(runLockDirectory); ///< on the hosts
+    QString account = QStringLiteral("root");            ///< that owns it
+    std::chrono::seconds reconnectLimit{20};             ///< for a connection that was lost before the run
     QString localFolder{}; ///< where runs of this computer leave their mark; "" = with the journals
     /// By host, the names of the locks to take, in this order. "" is the host's main lock, and the default.
     QMap<QString, QStringList> names{};
+    QString activity{}; ///< RunIdentity::activity
 };
 
 /// RunLockOptions::names for a run on hosts that other clusters may use as load balancers. The main lock belongs to the cluster whose

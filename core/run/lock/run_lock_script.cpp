@@ -19,7 +19,7 @@ Command takeRunLock(const RunIdentity &run, const QString &dead, const QString &
 {
     return Command::script(hostScript("take_run_lock.sh"),
                            {directory, run.token, dead, oneLine(run.task), oneLine(run.user), oneLine(run.computer),
-                            run.place, QString::number(run.process)})
+                            run.place, QString::number(run.process), oneLine(run.activity)})
         .within(std::chrono::seconds(20))
         .shownAs(RunText::tr("lock the host for this run"));
 }

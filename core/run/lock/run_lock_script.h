@@ -14,6 +14,7 @@ struct RunIdentity {
     QString computer; ///< its name
     QString place;    ///< stands for computer and account, and says nothing of them
     qint64 process = 0;
+    QString activity{}; ///< "CLUSTER KIND [MEMBER]", which the facts report as a RunFact
 };
 
 /// What a host says of the run that has it.

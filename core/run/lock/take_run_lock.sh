@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Locks the host for as long as this SSH connection lasts.
 #
-# $3 the dead run's token, $4… task, user, computer, place, process
+# $3 the dead run's token, $4… task, user, computer, place, process, activity
 . core/run/lock/run_lock.sh
 dead=$3
 shift 3
@@ -33,7 +33,8 @@ echo taken
 [ -z "$theirs" ] || [ "$theirs" = "$token" ] || [ ! -f "$record" ] || cat "$record"
 printf '%s\n' "$token" "$keeper" "$sshd" "$(date -u +%FT%TZ)" "$@" >"$record.new"
 mv "$record.new" "$record"
-# The member check fences nothing while the keeper exists and this lease is recent. Traffic on the connection renews it.
+# While the keeper exists and this lease is recent, the member check fences nothing and `status` names the run. Traffic on the
+# connection renews the lease.
 lease=${dir%/lock.*}.lease.${dir##*/}
 (
     exec </dev/null >/dev/null 2>&1 8>&- 9>&-

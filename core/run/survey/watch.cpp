@@ -11,7 +11,9 @@
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/tls_names.h"
+#include "core/record/cluster_record.h"
 #include "core/remote/polling.h"
+#include "core/run/lock/run_lock.h"
 #include "core/run/survey/survey.h"
 
 #include <QDateTime>
@@ -52,8 +54,11 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.restPort = host.has(Role::Postgres) ? project.patroni.restPort : 0;
     request.tlsDirectory = tlsDirectory(project.cluster);
     request.onlyPatroni = look == Look::Patroni;
+    request.lockDirectory = QLatin1String(runLockDirectory);
     if (request.onlyPatroni)
         return request;
+    if (host.has(Role::Postgres))
+        request.stateDirectory = QLatin1String(recordsDirectory) + u'/' + project.cluster;
     const FactRequest whole = factRequest(project, host);
     request.units = whole.units;
     request.dataDirectories = whole.dataDirectories;

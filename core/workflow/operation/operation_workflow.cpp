@@ -37,6 +37,15 @@ QString verbOf(const Operation &operation)
                       operation);
 }
 
+QString activityOf(const Operation &operation)
+{
+    if (const auto *restart = std::get_if<Restart>(&operation))
+        return QStringLiteral("restart ") + restart->member;
+    if (const auto *reinitialize = std::get_if<Reinitialize>(&operation))
+        return QStringLiteral("reinit ") + reinitialize->member;
+    return std::holds_alternative<RollingRestart>(operation) ? QStringLiteral("rolling-restart") : verbOf(operation);
+}
+
 /// The member that clients lose, at least for a moment; "" = none.
 QString interruptedMember(const Operation &operation, const QString &leader)
 {
@@ -136,8 +145,9 @@ Error unreachableMember(const Snapshot &snapshot, const QString &member)
 
 WorkflowInfo OperationWorkflow::info(const Project &project) const
 {
-    return {verbOf(operation_),
-            QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, operationName(operation_))};
+    return {.name = verbOf(operation_),
+            .task = QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, operationName(operation_)),
+            .activity = activityOf(operation_)};
 }
 
 Result<Survey> OperationWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

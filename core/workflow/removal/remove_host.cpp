@@ -50,7 +50,7 @@ Result<> checkRemainingProject(const Project &after, const Host &host)
     if (after.withRole(Role::Postgres).empty())
         return fail(removalRefused(
             WorkflowText::tr("cannot remove %1: it is the only PostgreSQL host").arg(host.name),
-            WorkflowText::tr("To shut the cluster down, use howdahctl decommission (desktop app: Cluster > "
+            WorkflowText::tr("To shut the cluster down, use howdahctl decommission (desktop app: Maintenance > "
                              "Decommission cluster).")));
     for (const Finding &finding : validate(after)) {
         if (finding.severity != Severity::Problem)

@@ -14,7 +14,8 @@ WorkflowInfo RemoveHostWorkflow::info(const Project &project) const
             false,
             WorkflowText::tr("Removal of %1").arg(order_.host),
             false,
-            order_.host};
+            order_.host,
+            QStringLiteral("remove ") + order_.host};
 }
 
 Result<Survey> RemoveHostWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

@@ -59,11 +59,11 @@ UpgradeWorkflow::UpgradeWorkflow(UpgradeOrder order, const QDateTime &now)
 
 WorkflowInfo UpgradeWorkflow::info(const Project &project) const
 {
-    return {
-        QStringLiteral("upgrade"),
-        (order_.to == 0 ? QStringLiteral("rolls back the upgrade of cluster ") : QStringLiteral("upgrades cluster "))
-            + project.cluster,
-        WorkflowInfo::Locks::ReachableHosts};
+    const bool isRollback = order_.to == 0;
+    return {.name = QStringLiteral("upgrade"),
+            .task = QLatin1String(isRollback ? "rolls back the upgrade of cluster " : "upgrades cluster ")
+                    + project.cluster,
+            .activity = QLatin1String(isRollback ? "rollback" : "upgrade")};
 }
 
 SurveyOptions UpgradeWorkflow::surveyOptions() const

@@ -29,7 +29,7 @@ def send_with_wrong_password(person, host):
     person.write("SMTP password", "not the right one")
     person.key("Tab")
     person.press("Monitor")
-    person.menu("Cluster", "Send a test alert…")
+    person.menu("Maintenance", "Send a test alert…")
     person.press("Send a test alert")
     person.await_text(f"E-mail from {host}: failed", PATIENCE)
     person.await_text("535", 10)  # the SMTP server's reply

@@ -257,7 +257,7 @@ class Journey:
         def is_on(host):
             return NEW_PASSWORD in witness.as_root(host, "cat /etc/patroni_journey.yml")
 
-        p.menu("Cluster", "Rotate passwords…")
+        p.menu("Maintenance", "Rotate passwords…")
         p.write("New value of postgres/rewind", NEW_PASSWORD)
         p.press("Preview")
         p.await_text("New values for postgres/superuser", 60)

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""maintain.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS ENTRY BUTTON RESULT: chooses ENTRY in the Cluster menu, presses BUTTON when the preview
+"""maintain.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS ENTRY BUTTON RESULT: chooses ENTRY in the Maintenance menu, presses BUTTON when the preview
 is ready, and waits for the text RESULT.
 
 Run it with tests/lab/window/desk. Screenshots go to WORK.
@@ -17,7 +17,7 @@ def main(howdah, work, project, secrets, known_hosts, entry, button, result):
     person, program = Person("howdah", patience=120), Program(howdah, work, known_hosts)
     program.start("--secrets", secrets, project)
     try:
-        person.menu("Cluster", entry)
+        person.menu("Maintenance", entry)
         run = person.find(BUTTON, button)
         for _ in looks(120):
             if person.enabled(run):

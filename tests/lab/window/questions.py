@@ -76,7 +76,7 @@ class Questions:
         p = self.person
         pdf = self.work / "report.pdf"
         pdf.unlink(missing_ok=True)
-        p.menu("Cluster", "Audit report…")
+        p.menu("Maintenance", "Audit report…")
         p.press("Save as PDF…")
         p.write("File name:", str(pdf))
         p.press("Save")

@@ -111,7 +111,7 @@ def restart(person, program, project, secrets):
 def decommission(person, program, project, secrets, cluster):
     program.start("--secrets", secrets, project)
     person.press("Set up")
-    person.menu("Cluster", "Decommission cluster…")
+    person.menu("Maintenance", "Decommission cluster…")
     person.await_text("All clients are disconnected", 90)
     person.focus(person.find(FIELD, "to confirm", exact=False))
     person.type(cluster)

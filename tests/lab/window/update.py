@@ -26,7 +26,7 @@ def main(howdah, work, project, secrets, known_hosts):
     person, program = Person("howdah", patience=60), Program(howdah, work, known_hosts)
     program.start("--secrets", secrets, project)
     try:
-        person.menu("Cluster", "Update packages…")
+        person.menu("Maintenance", "Update packages…")
         await_text(person, "Update order: lb1, pg2, pg3, pg1", 180)
         person.tick("Also update all system packages, and reboot if required")
         person.write("Begin at", time.strftime("%H:%M:%S", time.localtime(time.time() + 45)))

@@ -18,7 +18,7 @@ def main(howdah, work, project, secrets, known_hosts, action, version):
     try:
         person.press("Monitor")
         person.await_text("streaming", 120)
-        person.menu("Cluster", "Major upgrade…")
+        person.menu("Maintenance", "Major upgrade…")
         if action == "upgrade":
             person.press("Check")
             person.await_text("clients are disconnected", 300)

@@ -82,7 +82,7 @@ QStringList keysToNowhere(const QWidget &window)
 QStringList menuTitles()
 {
     QStringList titles;
-    for (const char *title : {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "&Help"})
+    for (const char *title : {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "Maintenance", "&Help"})
         titles << QCoreApplication::translate("howdah::ui::MainMenu", title);
     return titles;
 }

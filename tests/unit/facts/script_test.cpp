@@ -67,6 +67,27 @@ TEST_F(Script, tells_what_this_machine_is)
     EXPECT_EQ(facts->bootId.size(), 36);
 }
 
+TEST_F(Script, ReportsTheLastRevisionOfTheRecordAndAnUnfinishedUpgrade)
+{
+    FactRequest request;
+    request.live = true;
+    request.stateDirectory = directory.path();
+    OperationFacts found = run(request).value_or(HostFacts()).operations;
+    EXPECT_FALSE(found.deployment || found.upgrade);
+    write(
+        "record.json",
+        R"({"project":"# \"finished\":true","revisions":[{"finished":true,"when":"2026-05-01T10:00:00Z","who":"ada@a"},)"
+        R"({"finished":false,"settings":[{"after":"\"finished\":true"}],"when":"2026-05-02T10:00:00Z","who":"b\"o@b"}]})");
+    write("upgrade.json", R"({"phase":"serving","rollback":true})");
+    found = run(request).value_or(HostFacts()).operations;
+    const DeploymentFact deployment = found.deployment.value_or(DeploymentFact{true, {}, {}});
+    EXPECT_FALSE(deployment.finished);
+    EXPECT_EQ(deployment.who, "b\"o@b");
+    EXPECT_EQ(deployment.when.date(), QDate(2026, 5, 2));
+    const UpgradeFact upgrade = found.upgrade.value_or(UpgradeFact());
+    EXPECT_TRUE(upgrade.isRollback && upgrade.isServing);
+}
+
 // Hosts that serve are asked every few seconds: their disks are not opened, and their packages not counted, each time.
 TEST_F(Script, a_live_look_leaves_disks_and_packages_alone)
 {

@@ -74,6 +74,15 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
 /// The short words stay, unless an alert knows of worse: a disk that fills, a certificate that ends.
 Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
 {
+    const auto unexpected = std::ranges::find(alerts, false, &Alert::isExpected);
+    if (unexpected != alerts.end() && unexpected->kind == AlertKind::Decommissioned)
+        return {State::Off, unexpected->what};
+    const auto running = std::ranges::find(alerts, AlertKind::OperationRunning, &Alert::kind);
+    if (running != alerts.end() && unexpected->level != AlertLevel::Problem)
+        return {State::Running, running->what};
+    if (unexpected != alerts.end() && unexpected->kind == AlertKind::OperationInterrupted
+        && unexpected->level == AlertLevel::Problem)
+        return {State::Problem, unexpected->what};
     if (alerts.empty() || alerts.front().level > AlertLevel::Warning)
         return verdict;
     const State state = alerts.front().level == AlertLevel::Problem ? State::Problem : State::Warning;

@@ -1,24 +1,17 @@
 #pragma once
 
-#include <QDateTime>
-#include <QLabel>
+#include <QString>
 
 namespace howdah::ui {
 
 class ClusterMonitor;
 
-/// The last change of the leader while it was watched. Nothing is wrong after a failover, and whoever comes back to the desk wants to know.
-class LeaderNews final : public QLabel {
-    Q_OBJECT
-
-public:
-    explicit LeaderNews(QWidget *parent = nullptr);
-
-    void follow(const ClusterMonitor &monitor);
-
-private:
-    QString leader_;
-    QDateTime seen_; ///< when it last led
+/// The last change of the leader, told as one event.
+struct LeaderNews {
+    QString event;  ///< "" = Monitor has seen none
+    QString advice; ///< what may be lost and what to do next; only after a failure, until the old leader is back
 };
+
+[[nodiscard]] LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now);
 
 } // namespace howdah::ui

@@ -1,11 +1,14 @@
 #include "ui/monitor/alerts/monitor_banner.h"
 
 #include "core/base/moment.h"
+#include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
 #include <QPushButton>
 #include <QVBoxLayout>
+
+#include <algorithm>
 
 namespace howdah::ui {
 
@@ -24,9 +27,16 @@ QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
 {
     const Alert worst = picture.findings.empty() ? Alert() : picture.findings.front().alert;
     QStringList parts;
+    const auto other = std::ranges::find_if(picture.findings, [](const MonitorFinding &finding) {
+        return finding.state < State::Running && finding.alert.kind != AlertKind::OperationInterrupted;
+    });
     if (!picture.lockWait.isEmpty())
         parts << picture.lockWait;
-    else if (worst.level == AlertLevel::Problem && !worst.cause.isEmpty())
+    else if (!picture.headline.isEmpty() && picture.headline == picture.news.event)
+        parts << picture.news.advice;
+    else if (!picture.headline.isEmpty() && other != picture.findings.end())
+        parts << other->text;
+    else if (worst.level == AlertLevel::Problem && !worst.isExpected && !worst.cause.isEmpty())
         parts << worst.cause.simplified();
     else if (!picture.paused)
         parts << picture.whatIf;
@@ -43,7 +53,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
       finding_(textLabel()),
       whatIf_(new ElidedLabel({}, Qt::ElideRight)),
       resume_(new QPushButton(tr("Res&ume failover…"))),
-      review_(new QPushButton(tr("Go to Review")))
+      offer_(new QPushButton(tr("Go to Review")))
 {
     // It wraps, as its end says what follows from it; and no long word of a host's widens the page.
     QSizePolicy wrapping = finding_->sizePolicy();
@@ -56,7 +66,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     row->addWidget(chip_);
     row->addWidget(finding_, 1);
     row->addWidget(resume_);
-    row->addWidget(review_);
+    row->addWidget(offer_);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(1);
@@ -65,8 +75,8 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     layout->addWidget(whatIf_);
     // Never both at once: room for them would widen the page.
     resume_->hide();
-    review_->hide();
-    connect(review_, &QPushButton::clicked, this, &MonitorBanner::reviewRequested);
+    offer_->hide();
+    connect(offer_, &QPushButton::clicked, this, [this] { Q_EMIT actionRequested(Alert(offered_)); });
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
 }
 
@@ -85,6 +95,10 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
         words = tr("Checking…");
     else if (picture.nobodyReached)
         words = tr("Unreachable");
+    else if (picture.operation && (picture.operation->isRunning ? problems == 0 : picture.expectsOutage()))
+        words = picture.operation->isRunning ? tr("In progress") : tr("Interrupted");
+    else if (picture.decommissioned)
+        words = tr("Decommissioned");
     else if (picture.undeployed)
         words = tr("Not deployed yet");
     else if (picture.leader.isEmpty())
@@ -93,25 +107,34 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
         words = tr("%n problem(s)", nullptr, problems);
     else if (warnings > 0)
         words = tr("%n warning(s)", nullptr, warnings);
-    const State worst = problems > 0         ? State::Problem
-                        : warnings > 0       ? State::Warning
-                        : picture.waiting    ? State::Running
-                        : picture.undeployed ? State::Waiting
-                                             : State::Ok;
+    const State worst = problems > 0                           ? State::Problem
+                        : warnings > 0                         ? State::Warning
+                        : picture.waiting || picture.operation ? State::Running
+                        : picture.undeployed                   ? State::Waiting
+                                                               : State::Ok;
     chip_->setChip(stateChip(worst, words));
 
     QStringList all;
     for (const MonitorFinding &finding : picture.findings)
         all << finding.text;
-    finding_->setText(!all.isEmpty()    ? all.first()
-                      : picture.waiting ? tr("Waiting for the hosts to respond.")
-                                        : tr("All members are running and all hosts are reachable."));
+    finding_->setText(!picture.headline.isEmpty() ? picture.headline
+                      : !all.isEmpty()            ? all.first()
+                      : picture.waiting           ? tr("Waiting for the hosts to respond.")
+                                                  : tr("All members are running and all hosts are reachable."));
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
     whatIf_->setText(secondLine(picture, resumesAt));
     whatIf_->setVisible(!whatIf_->text().isEmpty());
     resume_->setVisible(resumable);
-    review_->setVisible(!picture.findings.empty() && picture.findings.front().alert.kind == AlertKind::NotDeployed);
+    const auto offered = std::ranges::find_if(picture.findings, [](const MonitorFinding &finding) {
+        return finding.alert.kind == AlertKind::OperationInterrupted
+               || (finding.alert.kind == AlertKind::NotDeployed && !finding.alert.isExpected);
+    });
+    offer_->setVisible(!resumable && offered != picture.findings.end());
+    if (offered != picture.findings.end()) {
+        offered_ = offered->alert;
+        offer_->setText(offered_.kind == AlertKind::NotDeployed ? tr("Go to Review") : resumeText(offered_));
+    }
 }
 
 void MonitorBanner::setAllowed(bool resume)

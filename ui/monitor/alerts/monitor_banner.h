@@ -11,7 +11,7 @@ namespace howdah::ui {
 
 class ElidedLabel;
 
-/// The worst finding, then what the loss of the leader would mean.
+/// The operation, the failover or the worst finding, then what the loss of the leader would mean.
 class MonitorBanner final : public QWidget {
     Q_OBJECT
 
@@ -25,14 +25,15 @@ public:
 
 Q_SIGNALS:
     void resumeRequested();
-    void reviewRequested();
+    void actionRequested(const howdah::Alert &alert);
 
 private:
     ChipLabel *chip_;
     QLabel *finding_;
     ElidedLabel *whatIf_;
     QPushButton *resume_;
-    QPushButton *review_;
+    QPushButton *offer_; ///< the action of offered_
+    Alert offered_;
 };
 
 } // namespace howdah::ui

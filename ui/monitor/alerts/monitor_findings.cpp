@@ -12,9 +12,11 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::MonitorFindings)
 };
 
-State stateOf(AlertLevel level)
+State stateOf(const Alert &alert)
 {
-    switch (level) {
+    if (alert.kind == AlertKind::OperationRunning)
+        return State::Running;
+    switch (alert.isExpected ? AlertLevel::Notice : alert.level) {
     case AlertLevel::Problem: return State::Problem;
     case AlertLevel::Warning: return State::Warning;
     case AlertLevel::Unknown: return State::Unknown;
@@ -36,11 +38,20 @@ MonitorFinding silenceOf(const QString &host, AlertKind kind, const QString &tex
 
 } // namespace
 
+QString resumeText(const Alert &alert)
+{
+    return alert.subject == u"deploy"     ? Words::tr("Resume deployment…")
+           : alert.subject == u"rollback" ? Words::tr("Resume rollback…")
+                                          : Words::tr("Resume upgrade…");
+}
+
 bool isResolvedByResume(const Alert &alert, const ClusterStatus &status)
 {
     const auto isStopped = [&](const MemberStatus &member) {
         return member.name == alert.host && member.state == QLatin1String("stopped");
     };
+    if (alert.isExpected)
+        return false;
     return alert.kind == AlertKind::Paused
            || (status.paused && alert.kind == AlertKind::MemberState && std::ranges::any_of(status.members, isStopped));
 }
@@ -51,10 +62,10 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
     if (picture.waiting)
         return found;
     for (const Alert &alert : monitor.alerts())
-        found.push_back({stateOf(alert.level), alert.what, isResolvedByResume(alert, monitor.status()), alert});
+        found.push_back({stateOf(alert), alert.what, isResolvedByResume(alert, monitor.status()), alert});
     // A host that hangs has no error yet: what was seen of it last is old.
     for (const MemberView &member : picture.members) {
-        if (member.patroniSilent)
+        if (member.patroniSilent && !picture.expectsOutage())
             found.push_back(silenceOf(member.name, AlertKind::MemberState,
                                       Words::tr("Patroni on %1 is not responding.").arg(member.name)));
         if (member.inProject && !member.reached && monitor.host(member.name).facts

@@ -4,7 +4,7 @@
 #include "ui/monitor/alerts/alert_model.h"
 #include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/alerts/event_model.h"
-#include "ui/monitor/alerts/leader_news.h"
+#include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
@@ -17,6 +17,7 @@
 #include <QGuiApplication>
 #include <QHeaderView>
 #include <QKeyEvent>
+#include <QLabel>
 #include <QPushButton>
 #include <QScrollArea>
 #include <QStackedWidget>
@@ -52,11 +53,12 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
 
 QString wayOutText(const Alert &alert)
 {
-    switch (definitionOf(alert.kind).action) {
+    switch (alert.isExpected ? AlertAction::None : definitionOf(alert.kind).action) {
     case AlertAction::Logs:
         return alert.host.isEmpty() ? WatchPanel::tr("Show logs") : WatchPanel::tr("Logs of %1").arg(alert.host);
     case AlertAction::Activity: return WatchPanel::tr("Show activity");
     case AlertAction::Review: return WatchPanel::tr("Go to Review");
+    case AlertAction::ResumeOperation: return resumeText(alert);
     case AlertAction::Failover: return WatchPanel::tr("Fail over…");
     case AlertAction::Resume: return WatchPanel::tr("Resume failover…");
     case AlertAction::CancelSwitchover: return WatchPanel::tr("Cancel switchover…");
@@ -80,7 +82,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       alerts_(new AlertModel(this)),
       alertTable_(tableOf(alerts_, tr("Alerts"))),
       fine_(textLabel({})),
-      news_(new LeaderNews),
+      news_(textLabel()),
       wayOut_(new QPushButton),
       host_(new QPushButton(tr("Show host"))),
       help_(new QPushButton(tr("Help"))),
@@ -119,6 +121,10 @@ WatchPanel::WatchPanel(QWidget *parent)
     head->addWidget(copy_);
     head->addWidget(export_);
     card->body()->addLayout(head);
+    news_->setObjectName(QStringLiteral("leader-news"));
+    news_->setContentsMargins(12, 6, 12, 6);
+    news_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    news_->hide();
     card->body()->addWidget(news_);
     setUpAlertTable();
     stack_->addWidget(alertTable_);
@@ -187,7 +193,8 @@ void WatchPanel::show(const ClusterPicture &picture, const ClusterMonitor &monit
     monitor_ = &monitor;
     const bool another = now_ == 0 || now / 5000 != now_ / 5000;
     now_ = now;
-    news_->follow(monitor);
+    news_->setText(picture.news.event);
+    news_->setVisible(!picture.news.event.isEmpty() && picture.headline != picture.news.event);
     alerts_->setFindings(picture.findings, now);
     fine_->setText(picture.waiting ? tr("No data yet.") : tr("No problems detected."));
     if (!alertTable_->currentIndex().isValid() && alerts_->rowCount() > 0)

@@ -17,7 +17,6 @@ namespace howdah::ui {
 class AlertModel;
 class EventLanes;
 class EventModel;
-class LeaderNews;
 class ViewSwitch;
 
 /// Below the graph: what is wrong with the cluster, each with its way out; and what happened, as lanes or as a list.
@@ -64,7 +63,7 @@ private:
     AlertModel *alerts_;
     QTableView *alertTable_;
     QLabel *fine_;
-    LeaderNews *news_;
+    QLabel *news_;
     QPushButton *wayOut_;
     QPushButton *host_;
     QPushButton *help_;

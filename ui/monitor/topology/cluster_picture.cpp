@@ -178,7 +178,7 @@ bool isTooEarly(const ClusterMonitor &monitor)
 /// Where nothing was made, nothing has failed.
 void showUndeployed(ClusterPicture &picture)
 {
-    const QString words = Words::tr("not deployed yet");
+    const QString words = picture.decommissioned ? Words::tr("decommissioned") : Words::tr("not deployed yet");
     for (MemberView &member : picture.members) {
         if (!member.reached)
             continue;
@@ -199,6 +199,13 @@ void showUndeployed(ClusterPicture &picture)
     picture.etcd.meaning.clear();
 }
 
+QString headlineOf(const ClusterPicture &picture, qint64 now)
+{
+    if (!picture.expectsOutage() && !picture.news.advice.isEmpty() && picture.lockWait.isEmpty())
+        return picture.news.event;
+    return picture.operation ? operationText(*picture.operation, QDateTime::fromMSecsSinceEpoch(now)) : QString();
+}
+
 } // namespace
 
 State ClusterPicture::state() const
@@ -215,6 +222,10 @@ QString ClusterPicture::verdict() const
         return Words::tr("checking hosts");
     if (nobodyReached)
         return Words::tr("unreachable");
+    if (operation && (operation->isRunning ? state() != State::Problem : expectsOutage()))
+        return (operation->isRunning ? Words::tr("%1 in progress") : Words::tr("%1 interrupted")).arg(operation->title);
+    if (decommissioned)
+        return Words::tr("decommissioned");
     if (undeployed)
         return Words::tr("not deployed yet");
     if (leader.isEmpty())
@@ -245,8 +256,13 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     picture.paused = status.paused;
     picture.waiting = isTooEarly(monitor);
     picture.nobodyReached = !picture.waiting && monitor.answering() == 0;
-    picture.undeployed = std::any_of(monitor.alerts().begin(), monitor.alerts().end(),
-                                     [](const Alert &alert) { return alert.kind == AlertKind::NotDeployed; });
+    const auto has = [&](AlertKind kind) {
+        return std::ranges::find(monitor.alerts(), kind, &Alert::kind) != monitor.alerts().end();
+    };
+    picture.decommissioned = has(AlertKind::Decommissioned);
+    picture.undeployed = picture.decommissioned || has(AlertKind::NotDeployed);
+    if (!picture.waiting)
+        picture.operation = operationOf(monitor.project(), monitor.facts());
     for (const MemberStatus &member : status.members)
         picture.members.push_back(memberOf(monitor, member, now));
     for (const Host *host : monitor.project().withRole(Role::Haproxy))
@@ -260,9 +276,10 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
         showUndeployed(picture);
     picture.repository = repositoryOf(monitor, now);
     const MemberView *leader = picture.member(status.leader);
-    if (leader != nullptr && leader->inProject && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
+    const bool isJudged = leader != nullptr && leader->inProject && !picture.expectsOutage();
+    if (isJudged && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
         picture.lockWait = silentLockHolder(leader->name, status.patroni.ttl, status.paused).what + QLatin1Char('.');
-    } else if (leader != nullptr && leader->inProject && leader->reached) {
+    } else if (isJudged && leader->reached) {
         const HostLoss loss = ifHostDies(monitor.project(), status, status.leader);
         picture.whatIf = loss.sentence;
         picture.whatIfIsBad = !loss.serviceGoesOn;
@@ -271,6 +288,8 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
         picture.failover = QStringList{Words::tr("Failover timing: %1").arg(titleOf(presetOf(status.patroni))),
                                        Words::tr("Replication: %1").arg(replicationModeText(status.patroni))};
     picture.findings = findingsOf(picture, monitor);
+    picture.news = leaderNewsOf(monitor, now);
+    picture.headline = headlineOf(picture, now);
     return picture;
 }
 

@@ -1,7 +1,9 @@
 #pragma once
 
 #include "core/cluster/alerts/alerts.h"
+#include "core/cluster/status/cluster_operation.h"
 #include "ui/document/cluster_monitor.h"
+#include "ui/monitor/alerts/leader_news.h"
 #include "ui/widgets/chip.h"
 
 #include <vector>
@@ -164,7 +166,12 @@ struct ClusterPicture {
     bool whatIfIsBad = false;
     QStringList failover; ///< its timing and the replication mode, a short line each; empty while there is no leader
     QString lockWait;     ///< what Patroni is waiting for while the leader does not answer; "" = it answers
+    bool decommissioned = false;
+    std::optional<ClusterOperation> operation;
+    LeaderNews news;
+    QString headline; ///< the operation or the failover that explains the findings; "" = none
 
+    [[nodiscard]] bool expectsOutage() const { return operation && operation->reach != OperationReach::Nothing; }
     [[nodiscard]] State state() const;     ///< of the worst finding, else Ok
     [[nodiscard]] QString verdict() const; ///< a few words beside the name of the cluster
     [[nodiscard]] const MemberView *member(const QString &name) const;

@@ -67,7 +67,8 @@ WorkflowInfo ExtractWorkflow::info(const Project &project) const
 {
     return {.name = QStringLiteral("restore"),
             .task = QStringLiteral("recovers a table or database of cluster %1").arg(project.cluster),
-            .isRestore = true};
+            .isRestore = true,
+            .activity = QStringLiteral("recover-table")};
 }
 
 Result<Survey> ExtractWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

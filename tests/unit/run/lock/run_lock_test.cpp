@@ -1,11 +1,14 @@
 #include "core/run/lock/run_lock.h"
 
+#include "core/facts/fact_script.h"
+#include "core/facts/gather.h"
 #include "tests/support/loopback_sshd.h"
 #include "tests/unit/run/shell_transport.h"
 
 #include <gmock/gmock.h>
 
 #include <QCoreApplication>
+#include <QDeadlineTimer>
 #include <QTemporaryDir>
 
 #include <thread>
@@ -78,7 +81,8 @@ protected:
         const RunLockOptions options{.directory = folder.filePath(QStringLiteral("host")),
                                      .account = QString(),
                                      .localFolder = folder.filePath(computer),
-                                     .names = names};
+                                     .names = names,
+                                     .activity = QStringLiteral("prod restart pg2")};
         const auto note = [this](const QString &host, const QString &said) {
             const std::scoped_lock lock(mutex);
             notes << host + QStringLiteral(": ") + said;
@@ -109,6 +113,37 @@ TEST_F(RunLockTest, TheSecondIsToldWhoHasTheHostSinceWhenAndTheWayOut)
     EXPECT_THAT(text(second.error()), HasSubstr("deploys cluster prod (process "));
     EXPECT_THAT(text(second.error()), HasSubstr(QString::number(QCoreApplication::applicationPid()).toStdString()));
     EXPECT_THAT(text(second.error()), HasSubstr("sudo kill "));
+}
+
+TEST_F(RunLockTest, TheFactsNameTheRunOnlyWhileItsConnectionLives)
+{
+    const std::shared_ptr<Transport> observer = connection();
+    const auto runs = [&] {
+        FactRequest request;
+        request.live = request.onlyPatroni = true;
+        request.lockDirectory = folder.filePath(QStringLiteral("host"));
+        const Command script = Command::program({"sh", "-s"}).withInput(factScript(request));
+        const QByteArray output = observer->run(script, {}).value_or(CommandOutput()).out;
+        const Result<HostFacts> facts = parseFacts("pg1", output);
+        EXPECT_TRUE(facts) << output.toStdString();
+        return facts.value_or(HostFacts()).operations.runs;
+    };
+    const auto becomes = [&](bool isEmpty) {
+        const QDeadlineTimer deadline(30'000);
+        while (runs().empty() != isEmpty && !deadline.hasExpired())
+            std::this_thread::yield();
+        return !deadline.hasExpired();
+    };
+    EXPECT_TRUE(runs().empty());
+    const Result<RunLock> lock = take(anna);
+    ASSERT_TRUE(lock) << text(lock.error());
+    ASSERT_TRUE(becomes(false));
+    const RunFact run = runs().front();
+    EXPECT_EQ((QStringList{run.cluster, run.kind, run.member}), (QStringList{"prod", "restart", "pg2"}));
+    EXPECT_TRUE(run.who.endsWith('@' + QSysInfo::machineHostName()) && run.since.isValid());
+    sshd.killSessions(); // the record stays, as after a crash
+    ASSERT_TRUE(observer->reconnect(std::chrono::seconds(10), {}));
+    EXPECT_TRUE(becomes(true));
 }
 
 TEST_F(RunLockTest, AHostThatWasGivenBackIsFreeWithoutAWord)

@@ -1,5 +1,4 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
-#include "ui/monitor/alerts/leader_news.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/operations/failover_dialog.h"
@@ -250,28 +249,6 @@ TEST_F(Monitor, TheBannerSaysWhatALostBalancerMeans)
     show();
     EXPECT_EQ(ui::pictureOf(workspace_->monitor, sample_.when).verdict(), "needs attention");
     EXPECT_TRUE(page_.findChild<ui::MonitorBanner *>()->text().contains("cannot connect"));
-}
-
-TEST_F(Monitor, AFailoverIsToldWhenAllIsWellAgain)
-{
-    show();
-    const auto *news = page_.findChild<ui::LeaderNews *>();
-    EXPECT_FALSE(news->isVisible());
-    std::vector<HostSample> samples = sample_.samples();
-    samples.push_back(samples.front());
-    samples.back().facts = fail(ErrorKind::Connect, "timed out");
-    sample_.when += 30'000;
-    sample_.member("pg1").insert("role", "replica");
-    sample_.member("pg2").insert("role", "leader");
-    std::swap(sample_.host("pg1").patroni, sample_.host("pg2").patroni);
-    const std::vector<HostSample> later = sample_.samples();
-    samples.insert(samples.end(), later.begin() + 1, later.end());
-    samples.push_back(later.front());
-    workspace_->monitor.replay(sample_.project, samples);
-    EXPECT_TRUE(news->isVisible());
-    EXPECT_TRUE(news->text().startsWith("pg1 stopped responding")
-                && news->text().endsWith("pg2 became the leader about 30 s later."))
-        << news->text().toStdString();
 }
 
 TEST_F(Monitor, SilentHostsAreAnOutageOnlyOfWhatWasSeenRunning)

@@ -90,7 +90,7 @@ protected:
 
 TEST_F(DeployPages, SaysWhatToDoBeforeTheFirstRun)
 {
-    EXPECT_TRUE(says("Nothing is deployed yet"));
+    EXPECT_TRUE(says("No deployment is running"));
     EXPECT_FALSE(page.logs()->isVisible());
     const QSignalSpy review(&page, &DeployPage::reviewRequested);
     ASSERT_NE(button("Go to Review"), nullptr);

@@ -79,8 +79,7 @@ TEST_F(CurrentState, ARunningClusterStaysMonitoredInSetUp)
     EXPECT_TRUE(window_.workspace().monitor.isWatching());
     EXPECT_TRUE(waitUntil([&] { return statusBar().find("unreachable") != std::string::npos; })) << statusBar();
     deploy();
-    EXPECT_FALSE(window_.workspace().monitor.isWatching());
-    EXPECT_THAT(statusBar(), HasSubstr("not monitored since"));
+    EXPECT_TRUE(window_.workspace().monitor.isWatching());
 }
 
 TEST_F(CurrentState, ReviewComparesAgainAfterAChange)

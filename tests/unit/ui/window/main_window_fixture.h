@@ -21,8 +21,8 @@ protected:
 
     static QAction *action(const ui::MainWindow &window, const QString &text)
     {
-        for (const QAction *menu : window.menuBar()->actions()) {
-            for (QAction *entry : menu->menu()->actions()) {
+        for (const QMenu *menu : window.menuBar()->findChildren<QMenu *>()) {
+            for (QAction *entry : menu->actions()) {
                 if (entry->text().remove('&').startsWith(text))
                     return entry;
             }

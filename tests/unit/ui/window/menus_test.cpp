@@ -1,12 +1,19 @@
+#include "tests/unit/ui/monitor/live_sample.h"
 #include "tests/unit/ui/window/main_window_fixture.h"
 #include "ui/monitor/alerts/alerting_note.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/window/locator.h"
 #include "ui/wizard/alerting/alerting_dialogs.h"
 #include "ui/wizard/alerting/alerting_page.h"
 
 #include <QAbstractButton>
+#include <QAbstractItemView>
+#include <QCompleter>
+#include <QStringListModel>
 #include <QTabBar>
+
+#include <algorithm>
 
 namespace howdah::test {
 namespace {
@@ -20,6 +27,37 @@ TEST_F(MenusTest, TheMonitorsActionsAreInTheMenus)
     EXPECT_TRUE(menu("Cluster")->actions().contains(actions.failover));
     EXPECT_TRUE(menu("Member")->actions().contains(actions.restart));
     EXPECT_TRUE(menu("Backups")->actions().contains(actions.backUp));
+}
+
+TEST_F(MenusTest, NoMenuHasMoreThanTwelveEntries)
+{
+    const QList<QMenu *> menus = window_.menuBar()->findChildren<QMenu *>();
+    ASSERT_GE(menus.size(), 8);
+    for (const QMenu *one : menus)
+        EXPECT_LE(std::ranges::count(one->actions(), false, &QAction::isSeparator), 12) << one->title().toStdString();
+}
+
+TEST_F(MenusTest, TheLocatorFindsTasksByTheirUsualNames)
+{
+    window_.begin(sampleProject());
+    window_.showMonitor();
+    LiveSample(sampleProject()).showIn(window_.workspace());
+    auto *locator = window_.findChild<ui::Locator *>();
+    for (const auto &[query, wanted] : {std::pair{"recover table", "Recover a table or database"},
+                                        {"add database", "Databases"},
+                                        {"pooler", "Connection pooling"},
+                                        {"pull", "Review"},
+                                        {"rolling restart", "Restart"},
+                                        {"kill query", "Activity"},
+                                        {"pitr", "Point-in-time recovery"}}) {
+        locator->clear();
+        QFocusEvent focus(QEvent::FocusIn, Qt::PopupFocusReason);
+        QCoreApplication::sendEvent(locator, &focus);
+        QTest::keyClicks(locator, query);
+        const QStringList found = qobject_cast<QStringListModel *>(locator->completer()->model())->stringList();
+        EXPECT_FALSE(found.mid(0, 5).filter(wanted).isEmpty()) << query << ": " << found.join(", ").toStdString();
+        locator->completer()->popup()->hide();
+    }
 }
 
 TEST_F(MenusTest, EveryModeIsInTheViewMenu)

@@ -1,0 +1,90 @@
+#include "core/cluster/alerts/alert_rules.h"
+
+#include "core/cluster/alerts/alert_table.h"
+#include "core/cluster/status/cluster_operation.h"
+
+namespace howdah {
+
+namespace {
+
+/// The smallest reach of an operation that can cause the alert; absent = none can.
+std::optional<OperationReach> reachThatCauses(AlertKind kind)
+{
+    using enum AlertKind;
+    switch (kind) {
+    case PendingRestart:
+    case PoolerPaused: return OperationReach::Members;
+    case Paused:
+    case Ahead:
+    case LeftSlot:
+    case Setting:
+    case MemberDiffers:
+    case MemberCheck:
+    case CheckIncomplete:
+    case NotAtBoot:
+    case OutdatedPostgres:
+    case MixedVersions:
+    case Archiving:
+    case ArchiveGap:
+    case ArchiveTimeline:
+    case BackupMissing:
+    case BackupTimer:
+    case RepositoryUnreadable: return OperationReach::Data;
+    case NotDeployed:
+    case NotInProject:
+    case HostNotReached:
+    case QuorumLost:
+    case QuorumWeak:
+    case StoreSilent:
+    case OutdatedPatroni:
+    case OutdatedCode: return OperationReach::Hosts;
+    default: break;
+    }
+    return definitionOf(kind).silence == AlertSilence::Never ? std::nullopt : std::optional(OperationReach::Members);
+}
+
+bool canCause(const ClusterOperation &operation, const Alert &alert, const AlertInput &input)
+{
+    const std::optional<OperationReach> needed = reachThatCauses(alert.kind);
+    if (!needed || operation.reach < *needed)
+        return false;
+    if (operation.member.isEmpty() || alert.host == operation.member)
+        return true;
+    // An operation on one member does not explain the faults of another, and only a restart can interrupt the leader.
+    const Host *host = input.project.findHost(alert.host);
+    return (host == nullptr || !host->has(Role::Postgres))
+           && (alert.kind != AlertKind::NoLeader || operation.kind == u"restart");
+}
+
+QString adviceFor(const ClusterOperation &operation)
+{
+    if (operation.isRunning)
+        return AlertText::tr("Wait until the operation has finished.");
+    if (operation.kind == u"deploy")
+        return AlertText::tr("Deploy again to resume it. The steps that have finished are not repeated.");
+    return AlertText::tr("Resume it with Maintenance > Major upgrade, or repeat the howdahctl upgrade command.");
+}
+
+} // namespace
+
+void addOperation(const AlertInput &input, std::vector<Alert> &found)
+{
+    const std::optional<ClusterOperation> operation = operationOf(input.project, input.facts);
+    if (!operation)
+        return;
+    for (Alert &alert : found) {
+        alert.isExpected = canCause(*operation, alert, input);
+        if (alert.isExpected)
+            alert.next = AlertText::tr("This can be an effect of the operation.") + u' ' + adviceFor(*operation);
+    }
+    const AlertLevel level = operation->isRunning                          ? AlertLevel::Notice
+                             : operation->reach == OperationReach::Nothing ? AlertLevel::Warning
+                                                                           : AlertLevel::Problem;
+    Alert alert = alertOn({}, operation->isRunning ? AlertKind::OperationRunning : AlertKind::OperationInterrupted,
+                          level, operationText(*operation, input.now), {}, adviceFor(*operation));
+    alert.subject = operation->kind;
+    alert.since = operation->since;
+    found.insert(found.begin(), alert);
+}
+
+} // namespace howdah

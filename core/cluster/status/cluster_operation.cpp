@@ -1,0 +1,118 @@
+#include "core/cluster/status/cluster_operation.h"
+
+#include "core/base/moment.h"
+
+#include <QCoreApplication>
+#include <QJsonObject>
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+struct OperationWords {
+    Q_DECLARE_TR_FUNCTIONS(howdah::ClusterOperation)
+};
+
+std::pair<QString, OperationReach> titleAndReach(const QString &kind, const QString &member)
+{
+    using enum OperationReach;
+    const QMap<QString, std::pair<QString, OperationReach>> kinds{
+        {QStringLiteral("deploy"), {OperationWords::tr("Deployment"), Hosts}},
+        {QStringLiteral("update"), {OperationWords::tr("Package update"), Hosts}},
+        {QStringLiteral("remove"), {OperationWords::tr("Removal of %1").arg(member), Hosts}},
+        {QStringLiteral("decommission"), {OperationWords::tr("Decommissioning"), Hosts}},
+        {QStringLiteral("give-back"), {OperationWords::tr("Undo of the adoption"), Hosts}},
+        {QStringLiteral("recover"), {OperationWords::tr("Cluster recovery"), Hosts}},
+        {QStringLiteral("drill"), {OperationWords::tr("Failover drill"), Hosts}},
+        {QStringLiteral("upgrade"), {OperationWords::tr("Major upgrade"), Data}},
+        {QStringLiteral("rollback"), {OperationWords::tr("Rollback of the major upgrade"), Data}},
+        {QStringLiteral("restore"), {OperationWords::tr("Point-in-time recovery"), Data}},
+        {QStringLiteral("switchover"), {OperationWords::tr("Switchover"), Members}},
+        {QStringLiteral("failover"), {OperationWords::tr("Manual failover"), Members}},
+        {QStringLiteral("restart"), {OperationWords::tr("Restart of %1").arg(member), Members}},
+        {QStringLiteral("rolling-restart"), {OperationWords::tr("Rolling restart"), Members}},
+        {QStringLiteral("reinit"), {OperationWords::tr("Reinitialization of %1").arg(member), Members}},
+        {QStringLiteral("recover-table"), {OperationWords::tr("Table recovery"), Nothing}},
+        {QStringLiteral("upgrade-check"), {OperationWords::tr("Upgrade check"), Nothing}},
+        {QStringLiteral("upgrade-rehearsal"), {OperationWords::tr("Upgrade rehearsal"), Nothing}}};
+    return kinds.value(kind, {OperationWords::tr("Operation “%1”").arg(kind), Nothing});
+}
+
+ClusterOperation operationFrom(const RunFact &run, bool isRunning)
+{
+    const auto [title, reach] = titleAndReach(run.kind, run.member);
+    return {isRunning, run.kind, title, run.member, run.who, run.since, reach};
+}
+
+std::optional<ClusterOperation> interruptedUpgrade(const ClusterFacts &facts)
+{
+    std::optional<UpgradeFact> latest;
+    for (const HostFacts &host : facts) {
+        const std::optional<UpgradeFact> &own = host.operations.upgrade;
+        if (own
+            && (!latest
+                || std::pair(own->isRollback, own->isServing) > std::pair(latest->isRollback, latest->isServing)))
+            latest = own;
+    }
+    if (!latest)
+        return std::nullopt;
+    ClusterOperation operation =
+        operationFrom({{}, QLatin1String(latest->isRollback ? "rollback" : "upgrade"), {}, {}, {}}, false);
+    if (latest->isServing)
+        operation.reach = OperationReach::Nothing;
+    return operation;
+}
+
+/// It may stay unfinished for weeks, so it explains no other alert.
+std::optional<ClusterOperation> interruptedDeployment(const ClusterFacts &facts)
+{
+    std::optional<DeploymentFact> latest;
+    for (const HostFacts &host : facts) {
+        const std::optional<DeploymentFact> &own = host.operations.deployment;
+        if (own && (!latest || std::pair(own->when, own->finished) > std::pair(latest->when, latest->finished)))
+            latest = own;
+    }
+    if (!latest || latest->finished)
+        return std::nullopt;
+    ClusterOperation operation = operationFrom({{}, QStringLiteral("deploy"), {}, latest->who, latest->when}, false);
+    operation.reach = OperationReach::Nothing;
+    return operation;
+}
+
+} // namespace
+
+std::optional<ClusterOperation> operationOf(const Project &project, const ClusterFacts &facts)
+{
+    for (const HostFacts &host : facts) {
+        const auto run = std::ranges::find(host.operations.runs, project.cluster, &RunFact::cluster);
+        if (run != host.operations.runs.end())
+            return operationFrom(*run, true);
+    }
+    const std::optional<ClusterOperation> upgrade = interruptedUpgrade(facts);
+    return upgrade ? upgrade : interruptedDeployment(facts);
+}
+
+QString operationText(const ClusterOperation &operation, const QDateTime &now)
+{
+    if (operation.who.isEmpty())
+        return OperationWords::tr("%1 has not finished.").arg(operation.title);
+    return (operation.isRunning ? OperationWords::tr("%1 in progress, started by %2 at %3.")
+                                : OperationWords::tr("%1 has not finished. %2 started it at %3."))
+        .arg(operation.title, operation.who, clockText(operation.since, now));
+}
+
+QJsonValue operationJson(const std::optional<ClusterOperation> &operation)
+{
+    if (!operation)
+        return {};
+    const auto orNull = [](const QString &text) { return text.isEmpty() ? QJsonValue() : QJsonValue(text); };
+    return QJsonObject{{QStringLiteral("state"), QLatin1String(operation->isRunning ? "running" : "interrupted")},
+                       {QStringLiteral("kind"), operation->kind},
+                       {QStringLiteral("member"), orNull(operation->member)},
+                       {QStringLiteral("who"), orNull(operation->who)},
+                       {QStringLiteral("since"), orNull(operation->since.toString(Qt::ISODate))}};
+}
+
+} // namespace howdah

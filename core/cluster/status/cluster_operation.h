@@ -1,0 +1,37 @@
+#pragma once
+
+#include "core/facts/facts.h"
+#include "core/project/project.h"
+
+#include <QJsonValue>
+
+namespace howdah {
+
+/// What an operation can take down or change while it runs. Each value includes the one before it.
+enum class OperationReach {
+    Nothing,
+    Members, ///< PostgreSQL, and the clients' connections to it
+    Data,    ///< also the pause, versions, settings and the archive
+    Hosts    ///< also etcd, and the hosts themselves
+};
+
+/// What Howdah is doing to a cluster, or has left unfinished, from any computer.
+struct ClusterOperation {
+    bool isRunning = false; ///< false = it was interrupted, or it failed
+    QString kind;           ///< as in JSON: "upgrade"
+    QString title;          ///< translated: "Major upgrade"
+    QString member;         ///< "" = the whole cluster
+    QString who;            ///< "account@computer"; "" = not recorded
+    QDateTime since;        ///< UTC; invalid = not recorded
+    OperationReach reach = OperationReach::Nothing;
+};
+
+/// A running operation comes before an unfinished upgrade, and that before an unfinished deployment. Pure.
+[[nodiscard]] std::optional<ClusterOperation> operationOf(const Project &project, const ClusterFacts &facts);
+
+/// One sentence.
+[[nodiscard]] QString operationText(const ClusterOperation &operation, const QDateTime &now);
+/// Null without an operation.
+[[nodiscard]] QJsonValue operationJson(const std::optional<ClusterOperation> &operation);
+
+} // namespace howdah

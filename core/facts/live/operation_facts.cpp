@@ -1,0 +1,47 @@
+#include "core/facts/live/operation_facts.h"
+
+#include "core/base/line_splitter.h"
+#include "core/facts/sections.h"
+
+#include <QJsonDocument>
+#include <QJsonValue>
+
+namespace howdah {
+
+namespace {
+
+QString shownField(const QString &field)
+{
+    return printable(field.left(100));
+}
+
+QDateTime utcField(const QString &field)
+{
+    return QDateTime::fromString(field, Qt::ISODate).toUTC();
+}
+
+} // namespace
+
+OperationFacts parseOperations(const Sections &sections)
+{
+    OperationFacts facts;
+    for (const QByteArray &record : sections.all("run")) {
+        // token, keeper, sshd, since, task, user, computer, place, process, activity
+        const QStringList fields = text(record).split(u'\n');
+        const QStringList activity = shownField(fields.value(9)).split(u' ');
+        if (activity.size() > 1)
+            facts.runs.push_back({activity[0], activity[1], activity.value(2), shownField(fields[5] + u'@' + fields[6]),
+                                  utcField(fields[3])});
+    }
+    const QJsonDocument last = QJsonDocument::fromJson('{' + lines(sections.body("last-deployment")).join(',') + '}');
+    if (last[u"finished"].isBool())
+        facts.deployment = DeploymentFact{last[u"finished"].toBool(), shownField(last[u"who"].toString()),
+                                          utcField(last[u"when"].toString())};
+    if (const std::optional<QByteArray> state = sections.find("upgrade-state")) {
+        const QJsonDocument json = QJsonDocument::fromJson(*state);
+        facts.upgrade = UpgradeFact{json[u"rollback"].toBool(), json[u"phase"].toString() == u"serving"};
+    }
+    return facts;
+}
+
+} // namespace howdah

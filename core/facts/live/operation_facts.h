@@ -1,0 +1,43 @@
+#pragma once
+
+#include <QDateTime>
+#include <QString>
+
+#include <optional>
+#include <vector>
+
+namespace howdah {
+
+class Sections;
+
+/// A run of Howdah that holds a lock on a host.
+struct RunFact {
+    QString cluster;
+    QString kind;    ///< "upgrade"
+    QString member;  ///< "" = the whole cluster
+    QString who;     ///< "account@computer"
+    QDateTime since; ///< UTC
+};
+
+/// The last revision of the deployment record.
+struct DeploymentFact {
+    bool finished = false;
+    QString who;
+    QDateTime when; ///< UTC
+};
+
+/// A major upgrade, or its rollback, that has begun and not ended.
+struct UpgradeFact {
+    bool isRollback = false;
+    bool isServing = false; ///< the members run the new version
+};
+
+struct OperationFacts {
+    std::vector<RunFact> runs;
+    std::optional<DeploymentFact> deployment;
+    std::optional<UpgradeFact> upgrade;
+};
+
+[[nodiscard]] OperationFacts parseOperations(const Sections &sections);
+
+} // namespace howdah

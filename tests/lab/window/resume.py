@@ -1,0 +1,38 @@
+#!/usr/bin/python3
+"""resume.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS deploy|upgrade: opens a project whose run was killed, and resumes it.
+
+Run it with tests/lab/window/desk. Screenshots go to WORK.
+"""
+
+import pathlib
+import sys
+
+sys.path.insert(0, str(pathlib.Path(__file__).parent))
+from person import Lost, Person, fail  # noqa: E402
+from program import Program  # noqa: E402
+
+
+def main(howdah, work, project, secrets, known_hosts, kind):
+    person, program = Person("howdah", patience=120), Program(howdah, work, known_hosts)
+    program.start("--secrets", secrets, project)
+    try:
+        person.await_text("has not finished", 120)
+        person.picture(program.work / f"{kind}-interrupted.png")
+        if kind == "deploy":
+            person.press("Resume deployment…")
+            person.press("Deploy…")
+            person.press("Deploy now")
+            person.await_text("is running and verified", 600)
+            person.await_text("healthy", 60)
+        else:
+            person.press("Resume upgrade…")
+            person.press("Continue")
+            person.await_text("runs PostgreSQL 15 again", 600)
+    except Lost as error:
+        fail(str(error))
+    finally:
+        person.picture(program.work / f"{kind}-end.png")
+        program.stop()
+
+
+main(*sys.argv[1:])
