@@ -120,9 +120,9 @@ TEST(PlanLanguage, titles_and_summaries_are_german)
     const Simulation simulation(fullProject());
     const Plan plan = inGerman([&] { return simulation.plan(); });
     ASSERT_NE(plan.find("pg1/disks"), nullptr);
-    EXPECT_EQ(plan.find("pg1/disks")->title.toStdString(), "Platten vorbereiten");
+    EXPECT_EQ(plan.find("pg1/disks")->title.toStdString(), "Festplatten vorbereiten");
     EXPECT_THAT(summariesOf(plan, "pg1/disks").toStdString(),
-                HasSubstr("als xfs formatieren und unter /data1 einhängen"));
+                HasSubstr("mit xfs formatieren und unter /data1 einhängen"));
 }
 
 TEST(PlanLanguage, a_refusal_and_its_hint_are_german)
@@ -131,7 +131,8 @@ TEST(PlanLanguage, a_refusal_and_its_hint_are_german)
     simulation.facts.remove("pg2");
     const Plan plan = inGerman([&] { return simulation.plan(); });
     ASSERT_EQ(plan.blocked.size(), 1U);
-    EXPECT_EQ(plan.blocked.front().what.toStdString(), "über pg2 ist nichts bekannt, daher lässt sich nichts planen");
+    EXPECT_EQ(plan.blocked.front().what.toStdString(),
+              "kann keinen Plan erstellen: Von pg2 konnten keine Informationen erfasst werden");
     EXPECT_EQ(plan.blocked.front().hint.toStdString(),
               "machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt");
 }

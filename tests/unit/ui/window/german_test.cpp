@@ -118,7 +118,7 @@ TEST_F(ChosenLanguage, IsThatOfRecentProjectsWhichWereListedInAnother)
     ui::RecentProjects(settings).add(ui::describeProject(sampleProject(), "/x"));
     chooseGerman();
     const ui::RecentProject entry = ui::RecentProjects(settings).all().front();
-    EXPECT_EQ(entry.stateText.toStdString(), "Nicht ausgerollt");
+    EXPECT_EQ(entry.stateText.toStdString(), "Nicht bereitgestellt");
     EXPECT_TRUE(entry.summary().startsWith("3 Datenbank-Hosts")) << entry.summary().toStdString();
 }
 
