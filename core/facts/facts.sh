@@ -395,6 +395,7 @@ main() {
     [ "$only_patroni" = 1 ] || the_rest
     answers
     resident_answers
+    unfinished_runs
     live_runs
     frame clock
     clock clock
@@ -435,7 +436,6 @@ the_rest() {
     network
     cached_sections stable_facts
     with_users users
-    unfinished_runs
     # Whoever watches a host asks every few seconds: what seldom changes, and what opens each of its disks, is left out.
     carried
     [ "$live" != 0 ] || devices

@@ -16,7 +16,8 @@ struct FoldedLine {
 /// Shows a host's message once in five minutes. Lines are the same if they differ only in their timestamps.
 class RepeatFolder {
 public:
-    /// Call with consecutive parts of a log. Repeats of a line from an earlier part are counted on its next occurrence that is shown.
+    /// Call with consecutive parts of a log. Repeats of a line from an earlier part are counted on its next occurrence that is shown,
+    /// which is the tenth at the latest.
     [[nodiscard]] std::vector<FoldedLine> fold(std::span<const HostLine> lines);
 
 private:

@@ -2974,16 +2974,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>seine Mitglieder haben ihre Datenverzeichnisse, aber keine Dienste</translation>
     </message>
     <message>
-        <source>Remove the data directories and the backups when you no longer need them.</source>
-        <translation>Entfernen Sie die Datenverzeichnisse und die Backups, wenn Sie sie nicht mehr benötigen.</translation>
-    </message>
-    <message>
         <source>Wait until the operation has finished.</source>
         <translation>Warten Sie, bis der Vorgang beendet ist.</translation>
-    </message>
-    <message>
-        <source>Deploy again to resume it. The steps that have finished are not repeated.</source>
-        <translation>Stellen Sie erneut bereit, um sie fortzusetzen. Abgeschlossene Schritte werden nicht wiederholt.</translation>
     </message>
     <message>
         <source>Resume it with Maintenance &gt; Major upgrade, or repeat the howdahctl upgrade command.</source>
@@ -2992,6 +2984,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>This can be an effect of the operation.</source>
         <translation>Das kann eine Folge des Vorgangs sein.</translation>
+    </message>
+    <message>
+        <source>Its data and backups are kept. If nobody decommissioned it, see Disaster recovery in the manual.</source>
+        <translation>Seine Daten und Backups bleiben erhalten. Falls ihn niemand außer Betrieb genommen hat, lesen Sie „Disaster Recovery“ im Handbuch.</translation>
+    </message>
+    <message>
+        <source>Deploy again to resume it. If a host was being removed, repeat its removal instead.</source>
+        <translation>Stellen Sie erneut bereit, um sie fortzusetzen. Falls ein Host entfernt wurde, wiederholen Sie stattdessen das Entfernen.</translation>
     </message>
 </context>
 <context>

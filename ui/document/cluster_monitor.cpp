@@ -1,5 +1,6 @@
 #include "ui/document/cluster_monitor.h"
 
+#include "core/cluster/alerts/alert_table.h"
 #include "core/cluster/journal/host_history.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "ui/document/hand_over.h"
@@ -52,6 +53,8 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         // A run that has ended stays until the facts that it explains are read again.
         if (!facts.operations.runs.empty())
             before->operations.runs = std::move(facts.operations.runs);
+        if (facts.operations.upgrade)
+            before->operations.upgrade = facts.operations.upgrade;
         before->patroni = std::move(facts.patroni);
         before->patroniCluster = std::move(facts.patroniCluster);
         return std::move(*before);
@@ -235,8 +238,7 @@ void ClusterMonitor::followLeader(const QDateTime &when)
     const QDateTime seen = std::max({leaderSeen_, host(status_.leader).answered, when.addSecs(-status_.patroni.ttl)});
     if (!lastLeader_.isEmpty() && lastLeader_ != status_.leader) {
         const std::optional<ClusterOperation> operation = operationOf(project_, facts_);
-        const bool isPlanned =
-            operation && operation->reach != OperationReach::Nothing && operation->kind != u"failover";
+        const bool isPlanned = operation && operation->canInterrupt(lastLeader_) && operation->kind != u"failover";
         const bool isFailure = !isPlanned && project_.findHost(lastLeader_) != nullptr && !responds(lastLeader_);
         leaderChange_ = LeaderChange{lastLeader_, status_.leader, leaderSeen_,
                                      seen,        isFailure,      synchronous_.contains(status_.leader)};
@@ -272,9 +274,9 @@ void ClusterMonitor::judge(qint64 when)
     }
     for (const Alert &alert : alerts_) {
         const bool known = std::any_of(now.begin(), now.end(), [&](const Alert &old) {
-            return isSame(alert, old) && old.level == AlertLevel::Problem && !old.isExpected;
+            return isSame(alert, old) && old.level == AlertLevel::Problem && !isMuted(old);
         });
-        if (alert.level != AlertLevel::Problem || alert.isExpected || known)
+        if (alert.level != AlertLevel::Problem || isMuted(alert) || known)
             continue;
         log_.add({JournalEntry::Kind::Raised, alert.since, {}, alert.host, alert.what, {}});
         Q_EMIT alertRaised(alert);

@@ -123,7 +123,7 @@ void MainWindow::makeSetup()
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
     connect(flow_, &DeployFlow::started, this, [this] {
-        if (workspace_->hasServed())
+        if (workspace_->hasServed() && !workspace_->deployment.isScheduled())
             monitor_->start(); // with the project that is deployed
         goTo(Step::Deploy);
         showDeployed();

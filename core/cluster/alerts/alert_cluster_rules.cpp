@@ -115,10 +115,12 @@ std::optional<Alert> notDeployed(const AlertInput &input)
         if (input.project.isForeign()
             || !everyMember([](const HostFacts &host) { return !host.operations.deployment; }))
             return std::nullopt;
-        return about(AlertKind::Decommissioned, AlertLevel::Notice,
-                     AlertText::tr("Cluster %1 is decommissioned.").arg(input.project.cluster),
-                     AlertText::tr("its members have their data directories, but no services"),
-                     AlertText::tr("Remove the data directories and the backups when you no longer need them."));
+        return about(
+            AlertKind::Decommissioned, AlertLevel::Notice,
+            AlertText::tr("Cluster %1 is decommissioned.").arg(input.project.cluster),
+            AlertText::tr("its members have their data directories, but no services"),
+            AlertText::tr(
+                "Its data and backups are kept. If nobody decommissioned it, see Disaster recovery in the manual."));
     }
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
                  AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},

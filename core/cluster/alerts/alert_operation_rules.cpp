@@ -15,7 +15,11 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case PendingRestart:
     case PoolerPaused: return OperationReach::Members;
     case Paused:
+    case PoolerDown:
+    case KeepalivedDown:
+    case VirtualIpMissing:
     case Ahead:
+    case PortTaken: // an upgrade sends the catalogs through PostgreSQL's port
     case LeftSlot:
     case Setting:
     case MemberDiffers:
@@ -48,12 +52,17 @@ bool canCause(const ClusterOperation &operation, const Alert &alert, const Alert
     const std::optional<OperationReach> needed = reachThatCauses(alert.kind);
     if (!needed || operation.reach < *needed)
         return false;
+    if (alert.kind == AlertKind::Paused)
+        return operation.reach == OperationReach::Data;
     if (operation.member.isEmpty() || alert.host == operation.member)
         return true;
-    // An operation on one member does not explain the faults of another, and only a restart can interrupt the leader.
-    const Host *host = input.project.findHost(alert.host);
-    return (host == nullptr || !host->has(Role::Postgres))
-           && (alert.kind != AlertKind::NoLeader || operation.kind == u"restart");
+    // An operation on one member explains little beyond it, unless it restarts the leader.
+    using enum AlertKind;
+    if (operation.kind == u"remove")
+        return alert.kind == QuorumWeak;
+    const QString &leader = input.status.leader;
+    return operation.kind == u"restart" && (leader.isEmpty() || leader == operation.member)
+           && (alert.kind == NoLeader || alert.kind == Balancer || alert.kind == PoolerWaiting);
 }
 
 QString adviceFor(const ClusterOperation &operation)
@@ -61,7 +70,7 @@ QString adviceFor(const ClusterOperation &operation)
     if (operation.isRunning)
         return AlertText::tr("Wait until the operation has finished.");
     if (operation.kind == u"deploy")
-        return AlertText::tr("Deploy again to resume it. The steps that have finished are not repeated.");
+        return AlertText::tr("Deploy again to resume it. If a host was being removed, repeat its removal instead.");
     return AlertText::tr("Resume it with Maintenance > Major upgrade, or repeat the howdahctl upgrade command.");
 }
 

@@ -42,4 +42,10 @@ struct AlertDefinition {
 [[nodiscard]] const std::vector<AlertDefinition> &alertDefinitions();
 [[nodiscard]] const AlertDefinition &definitionOf(AlertKind kind);
 
+/// Monitor neither emphasizes nor notifies an expected alert, unless it means that the cluster cannot accept writes.
+[[nodiscard]] inline bool isMuted(const Alert &alert)
+{
+    return alert.isExpected && alert.kind != AlertKind::NoLeader && alert.kind != AlertKind::QuorumLost;
+}
+
 } // namespace howdah

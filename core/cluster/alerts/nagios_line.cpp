@@ -34,7 +34,7 @@ NagiosState nagiosStateOf(const ClusterStatus &status, const std::vector<Alert> 
     const auto has = [&](AlertLevel level) {
         return std::any_of(alerts.begin(), alerts.end(), [&](const Alert &alert) { return alert.level == level; });
     };
-    if (has(AlertLevel::Problem))
+    if (has(AlertLevel::Problem) || std::ranges::find(alerts, AlertKind::Decommissioned, &Alert::kind) != alerts.end())
         return NagiosState::Critical;
     if (has(AlertLevel::Warning))
         return NagiosState::Warning;

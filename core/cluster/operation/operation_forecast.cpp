@@ -141,8 +141,9 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
-    addPromotionEffects(f, isOpen ? QString() : to, status);
-    if (std::vector<Loss> losses = slotsLostByPromotion(isOpen ? QString() : to, status); !losses.empty()) {
+    const QString chosen = isOpen ? QString() : to;
+    addPromotionEffects(f, chosen, status);
+    if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {
         f.peril = {project.cluster, std::move(losses)};
         f.danger = 3;
     }

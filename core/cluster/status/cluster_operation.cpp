@@ -46,7 +46,7 @@ ClusterOperation operationFrom(const RunFact &run, bool isRunning)
     return {isRunning, run.kind, title, run.member, run.who, run.since, reach};
 }
 
-std::optional<ClusterOperation> interruptedUpgrade(const ClusterFacts &facts)
+std::optional<ClusterOperation> unfinishedUpgradeIn(const ClusterFacts &facts)
 {
     std::optional<UpgradeFact> latest;
     for (const HostFacts &host : facts) {
@@ -66,7 +66,7 @@ std::optional<ClusterOperation> interruptedUpgrade(const ClusterFacts &facts)
 }
 
 /// It may stay unfinished for weeks, so it explains no other alert.
-std::optional<ClusterOperation> interruptedDeployment(const ClusterFacts &facts)
+std::optional<ClusterOperation> unfinishedDeploymentIn(const ClusterFacts &facts)
 {
     std::optional<DeploymentFact> latest;
     for (const HostFacts &host : facts) {
@@ -85,13 +85,20 @@ std::optional<ClusterOperation> interruptedDeployment(const ClusterFacts &facts)
 
 std::optional<ClusterOperation> operationOf(const Project &project, const ClusterFacts &facts)
 {
+    const std::optional<ClusterOperation> upgrade = unfinishedUpgradeIn(facts);
+    const std::optional<ClusterOperation> deployment = unfinishedDeploymentIn(facts);
     for (const HostFacts &host : facts) {
         const auto run = std::ranges::find(host.operations.runs, project.cluster, &RunFact::cluster);
-        if (run != host.operations.runs.end())
-            return operationFrom(*run, true);
+        if (run == host.operations.runs.end())
+            continue;
+        ClusterOperation operation = operationFrom(*run, true);
+        // A run may hold its lock while it waits for confirmation. These record that they have begun.
+        if ((run->kind == u"deploy" && !deployment)
+            || ((run->kind == u"upgrade" || run->kind == u"rollback") && !upgrade))
+            operation.reach = OperationReach::Nothing;
+        return operation;
     }
-    const std::optional<ClusterOperation> upgrade = interruptedUpgrade(facts);
-    return upgrade ? upgrade : interruptedDeployment(facts);
+    return upgrade ? upgrade : deployment;
 }
 
 QString operationText(const ClusterOperation &operation, const QDateTime &now)

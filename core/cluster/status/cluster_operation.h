@@ -24,6 +24,11 @@ struct ClusterOperation {
     QString who;            ///< "account@computer"; "" = not recorded
     QDateTime since;        ///< UTC; invalid = not recorded
     OperationReach reach = OperationReach::Nothing;
+
+    [[nodiscard]] bool canInterrupt(const QString &name) const
+    {
+        return reach != OperationReach::Nothing && (member.isEmpty() || member == name);
+    }
 };
 
 /// A running operation comes before an unfinished upgrade, and that before an unfinished deployment. Pure.

@@ -34,7 +34,8 @@ LogicalReplication logicalReplication(const Project &project, const QString &lea
     used.removeIf([&](const QString &name) { return isLeaderRead && !slotNames(found.present).contains(name); });
     for (const Host *member : project.withRole(Role::Postgres)) {
         const auto host = facts.constFind(member->name);
-        for (const QString &name : member->name == leader ? QStringList() : used) {
+        const QStringList copies = member->name == leader ? QStringList() : used;
+        for (const QString &name : copies) {
             const auto isUsable = [&](const SlotFact &slot) { return slot.name == name && !slot.lost; };
             if (host == facts.constEnd() || !host->live
                 || std::ranges::none_of(host->live->risks.replicationSlots, isUsable))

@@ -19,7 +19,7 @@ live_runs() {
 # The deployment record is too large for a poll. Its keys are sorted, so these are three fields of its last revision.
 unfinished_runs() {
     [ -n "$state_directory" ] || return
-    if [ -f "$state_directory/record.json" ]; then
+    if [ "$only_patroni" = 0 ] && [ -f "$state_directory/record.json" ]; then
         frame last-deployment
         grep -oE '"finished":(true|false)|"when":"[^"]*","who":"([^"\\]|\\.)*"' "$state_directory/record.json" | tail -n 2
     fi

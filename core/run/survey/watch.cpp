@@ -55,10 +55,10 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.tlsDirectory = tlsDirectory(project.cluster);
     request.onlyPatroni = look == Look::Patroni;
     request.lockDirectory = QLatin1String(runLockDirectory);
-    if (request.onlyPatroni)
-        return request;
     if (host.has(Role::Postgres))
         request.stateDirectory = QLatin1String(recordsDirectory) + u'/' + project.cluster;
+    if (request.onlyPatroni)
+        return request;
     const FactRequest whole = factRequest(project, host);
     request.units = whole.units;
     request.dataDirectories = whole.dataDirectories;

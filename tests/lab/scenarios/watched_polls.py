@@ -7,7 +7,7 @@ import sys
 
 # The advice of these alerts is to fail over, to start a service or to power off a host.
 OUTAGES = {"no-leader", "member-missing", "member-state", "no-connections", "paused", "timeline", "ahead", "member-stalled", "commits-stalled",
-           "promotion-stalled"}
+           "promotion-stalled", "port-taken"}
 
 
 def polls_in(text):

@@ -25,6 +25,7 @@ TEST(RepeatFolder, CountsEveryHiddenLineOnceAndKeepsHostsAndMessagesApart)
               (std::vector{1, 0, 0, 0}));
     EXPECT_TRUE(repeatsOf(folder, {{6000, 0, idle.arg(30)}, {7000, 0, idle.arg(40)}}).empty());
     EXPECT_EQ(repeatsOf(folder, {{301'000, 0, idle.arg(50)}}), std::vector{2});
+    EXPECT_EQ(repeatsOf(folder, std::vector<HostLine>(500, {302'000, 0, idle.arg(51)})), std::vector{499});
 }
 
 } // namespace

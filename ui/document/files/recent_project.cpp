@@ -78,8 +78,9 @@ Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
     if (unexpected != alerts.end() && unexpected->kind == AlertKind::Decommissioned)
         return {State::Off, unexpected->what};
     const auto running = std::ranges::find(alerts, AlertKind::OperationRunning, &Alert::kind);
-    if (running != alerts.end() && unexpected->level != AlertLevel::Problem)
-        return {State::Running, running->what};
+    const bool isExplained = verdict.state == State::Ok || std::ranges::any_of(alerts, &Alert::isExpected);
+    if (running != alerts.end() && unexpected->level == AlertLevel::Notice && isExplained)
+        return {verdict.state == State::Ok ? State::Running : verdict.state, running->what};
     if (unexpected != alerts.end() && unexpected->kind == AlertKind::OperationInterrupted
         && unexpected->level == AlertLevel::Problem)
         return {State::Problem, unexpected->what};

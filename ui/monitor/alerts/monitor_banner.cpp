@@ -30,10 +30,13 @@ QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
     const auto other = std::ranges::find_if(picture.findings, [](const MonitorFinding &finding) {
         return finding.state < State::Running && finding.alert.kind != AlertKind::OperationInterrupted;
     });
+    const auto further = std::ranges::find_if(picture.findings, [&](const MonitorFinding &finding) {
+        return finding.state == State::Problem && finding.alert.host != picture.news.lost;
+    });
     if (!picture.lockWait.isEmpty())
         parts << picture.lockWait;
     else if (!picture.headline.isEmpty() && picture.headline == picture.news.event)
-        parts << picture.news.advice;
+        parts << (further == picture.findings.end() ? picture.news.advice : further->text);
     else if (!picture.headline.isEmpty() && other != picture.findings.end())
         parts << other->text;
     else if (worst.level == AlertLevel::Problem && !worst.isExpected && !worst.cause.isEmpty())

@@ -1,5 +1,7 @@
 #include "ui/monitor/alerts/monitor_findings.h"
 
+#include "core/cluster/alerts/alert_table.h"
+
 #include <QCoreApplication>
 
 #include <algorithm>
@@ -16,7 +18,7 @@ State stateOf(const Alert &alert)
 {
     if (alert.kind == AlertKind::OperationRunning)
         return State::Running;
-    switch (alert.isExpected ? AlertLevel::Notice : alert.level) {
+    switch (isMuted(alert) ? AlertLevel::Notice : alert.level) {
     case AlertLevel::Problem: return State::Problem;
     case AlertLevel::Warning: return State::Warning;
     case AlertLevel::Unknown: return State::Unknown;
@@ -65,7 +67,7 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
         found.push_back({stateOf(alert), alert.what, isResolvedByResume(alert, monitor.status()), alert});
     // A host that hangs has no error yet: what was seen of it last is old.
     for (const MemberView &member : picture.members) {
-        if (member.patroniSilent && !picture.expectsOutage())
+        if (member.patroniSilent && !picture.expectsOutage(member.name))
             found.push_back(silenceOf(member.name, AlertKind::MemberState,
                                       Words::tr("Patroni on %1 is not responding.").arg(member.name)));
         if (member.inProject && !member.reached && monitor.host(member.name).facts

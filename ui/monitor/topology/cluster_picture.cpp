@@ -222,7 +222,10 @@ QString ClusterPicture::verdict() const
         return Words::tr("checking hosts");
     if (nobodyReached)
         return Words::tr("unreachable");
-    if (operation && (operation->isRunning ? state() != State::Problem : expectsOutage()))
+    const bool isExplained = std::ranges::none_of(findings, [](const MonitorFinding &finding) {
+        return finding.state == State::Problem && !finding.alert.isExpected;
+    });
+    if (operation && (operation->isRunning ? isExplained : expectsOutage()))
         return (operation->isRunning ? Words::tr("%1 in progress") : Words::tr("%1 interrupted")).arg(operation->title);
     if (decommissioned)
         return Words::tr("decommissioned");
@@ -276,7 +279,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
         showUndeployed(picture);
     picture.repository = repositoryOf(monitor, now);
     const MemberView *leader = picture.member(status.leader);
-    const bool isJudged = leader != nullptr && leader->inProject && !picture.expectsOutage();
+    const bool isJudged = leader != nullptr && leader->inProject && !picture.expectsOutage(leader->name);
     if (isJudged && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
         picture.lockWait = silentLockHolder(leader->name, status.patroni.ttl, status.paused).what + QLatin1Char('.');
     } else if (isJudged && leader->reached) {

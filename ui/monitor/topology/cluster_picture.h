@@ -171,7 +171,11 @@ struct ClusterPicture {
     LeaderNews news;
     QString headline; ///< the operation or the failover that explains the findings; "" = none
 
-    [[nodiscard]] bool expectsOutage() const { return operation && operation->reach != OperationReach::Nothing; }
+    /// Of that member; "" = of the whole cluster.
+    [[nodiscard]] bool expectsOutage(const QString &name = {}) const
+    {
+        return operation && operation->canInterrupt(name);
+    }
     [[nodiscard]] State state() const;     ///< of the worst finding, else Ok
     [[nodiscard]] QString verdict() const; ///< a few words beside the name of the cluster
     [[nodiscard]] const MemberView *member(const QString &name) const;

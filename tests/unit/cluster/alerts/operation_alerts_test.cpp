@@ -35,7 +35,11 @@ TEST_F(OperationAlerts, AnOutageDuringAnUpgradeStaysAProblemWithoutRepairAdvice)
     stop("pg1");
     const Alert unplanned = alert(AlertKind::NoLeader);
     EXPECT_FALSE(unplanned.isExpected);
-    run("upgrade");
+    for (const char *kind : {"deploy", "upgrade"}) {
+        run(kind);
+        EXPECT_FALSE(alert(AlertKind::NoLeader).isExpected) << kind << " has not begun";
+    }
+    cluster_.facts["pg2"].operations.upgrade = UpgradeFact();
     EXPECT_TRUE(alert(AlertKind::NoLeader).isExpected);
     EXPECT_EQ(alert(AlertKind::NoLeader).level, AlertLevel::Problem);
     EXPECT_NE(alert(AlertKind::NoLeader).next, unplanned.next);
@@ -53,7 +57,9 @@ TEST_F(OperationAlerts, ARunningOperationAloneIsHealthy)
 TEST_F(OperationAlerts, WhatTheOperationCannotCauseKeepsItsAdvice)
 {
     cluster_.lose("lb1");
-    run("upgrade");
+    run("restore");
+    EXPECT_FALSE(alert(AlertKind::HostNotReached).isExpected);
+    run("remove", "pg3");
     EXPECT_FALSE(alert(AlertKind::HostNotReached).isExpected);
     run("update");
     EXPECT_TRUE(alert(AlertKind::HostNotReached).isExpected);

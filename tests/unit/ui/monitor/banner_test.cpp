@@ -67,6 +67,7 @@ TEST_F(Banner, AnUpgradeOfAColleagueOffersNoRepairAndHidesNoOtherProblem)
     show();
     ASSERT_EQ(offers().size(), 1);
     sample_.host("pg3").operations.runs = {{sample_.project.cluster, "upgrade", {}, "ada@laptop", {}}};
+    sample_.host("pg3").operations.upgrade = UpgradeFact();
     show();
     EXPECT_TRUE(offers().isEmpty());
     EXPECT_FALSE(page_.actions().pause->isEnabled());
