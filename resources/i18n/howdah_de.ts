@@ -29747,7 +29747,7 @@ Nicht enthalten: %2.</translation>
     </message>
     <message>
         <source>Adop&amp;t a server…</source>
-        <translation>&amp;Server übernehmen…</translation>
+        <translation>Server &amp;übernehmen…</translation>
     </message>
     <message>
         <source>Keeps the existing data. Needs one PostgreSQL restart.</source>

@@ -134,7 +134,7 @@ TEST(PlanLanguage, a_refusal_and_its_hint_are_german)
     EXPECT_EQ(plan.blocked.front().what.toStdString(),
               "kann keinen Plan erstellen: Von pg2 konnten keine Informationen erfasst werden");
     EXPECT_EQ(plan.blocked.front().hint.toStdString(),
-              "machen Sie den Host erreichbar, oder nehmen Sie ihn aus dem Projekt");
+              "machen Sie den Host erreichbar oder entfernen Sie ihn aus dem Projekt");
 }
 
 TEST(PlanLanguage, hosts_get_the_same_and_people_read_no_english)

@@ -10,8 +10,10 @@
 #include <QAbstractButton>
 #include <QAbstractItemView>
 #include <QCompleter>
+#include <QFocusEvent>
 #include <QStringListModel>
 #include <QTabBar>
+#include <QTest>
 
 #include <algorithm>
 
