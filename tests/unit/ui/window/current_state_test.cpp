@@ -21,8 +21,6 @@
 namespace howdah::test::current_state_test {
 namespace {
 
-using testing::HasSubstr;
-
 class CurrentState : public testing::Test {
 protected:
     void SetUp() override
