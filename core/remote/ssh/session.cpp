@@ -73,8 +73,11 @@ Result<std::unique_ptr<Session>> Session::open(int fd, const HostConfig &config,
 Session::~Session()
 {
     // Says good-bye where somebody listens; never waits for an answer.
-    if (session_ && ssh_is_connected(session_.get()))
-        ssh_disconnect(session_.get());
+    if (!session_ || !ssh_is_connected(session_.get()))
+        return;
+    // ssh_disconnect() forgets a descriptor from SSH_OPTIONS_FD without closing it, unless the option is unset.
+    ssh_options_set(session_.get(), SSH_OPTIONS_FD, nullptr);
+    ssh_disconnect(session_.get());
 }
 
 bool Session::alive() const

@@ -1,8 +1,10 @@
 #include "tests/unit/remote/ssh_fixture.h"
 
+#include <QDir>
 #include <QElapsedTimer>
 #include <QFile>
 
+#include <algorithm>
 #include <thread>
 
 namespace howdah::test::ssh_connect_test {
@@ -208,6 +210,26 @@ TEST_F(SshConnectTest, aChangedHostKeyStopsAndIsNeverAsked)
                                   HasSubstr("-R '[127.0.0.1]:")));
     EXPECT_TRUE(interaction->hostKeys.empty());
     EXPECT_EQ(knownHosts(), before);
+}
+
+// A monitor that retries would otherwise use up the host's MaxStartups, which locks out everybody.
+TEST_F(SshConnectTest, aConnectionLeavesNoSocketOpen)
+{
+    const auto sockets = [] {
+        const QFileInfoList open = QDir(QStringLiteral("/proc/self/fd")).entryInfoList(QDir::System | QDir::Files);
+        return std::ranges::count_if(open, [](const QFileInfo &fd) { return fd.symLinkTarget().contains(u"socket:"); });
+    };
+    sshd().trust();
+    const auto before = sockets();
+    {
+        const auto made = connect(sshd().address());
+        ASSERT_TRUE(made);
+        EXPECT_GT(sockets(), before);
+    }
+    EXPECT_EQ(sockets(), before);
+    sshd().restartWithNewHostKey();
+    ASSERT_FALSE(connect(sshd().address()));
+    EXPECT_EQ(sockets(), before);
 }
 
 TEST_F(SshConnectTest, aRevokedHostKeyStopsKnownOrNot)
