@@ -33,10 +33,12 @@ OperationFacts parseOperations(const Sections &sections)
             facts.runs.push_back({activity[0], activity[1], activity.value(2), shownField(fields[5] + u'@' + fields[6]),
                                   utcField(fields[3])});
     }
-    const QJsonDocument last = QJsonDocument::fromJson('{' + lines(sections.body("last-deployment")).join(',') + '}');
-    if (last[u"finished"].isBool())
+    if (const std::optional<QByteArray> fields = sections.find("last-deployment")) {
+        // A record that cannot be read is neither absent nor finished.
+        const QJsonDocument last = QJsonDocument::fromJson('{' + lines(*fields).join(',') + '}');
         facts.deployment = DeploymentFact{last[u"finished"].toBool(), shownField(last[u"who"].toString()),
                                           utcField(last[u"when"].toString())};
+    }
     if (const std::optional<QByteArray> state = sections.find("upgrade-state")) {
         const QJsonDocument json = QJsonDocument::fromJson(*state);
         facts.upgrade = UpgradeFact{json[u"rollback"].toBool(), json[u"phase"].toString() == u"serving"};

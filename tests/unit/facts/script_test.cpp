@@ -86,6 +86,9 @@ TEST_F(Script, ReportsTheLastRevisionOfTheRecordAndAnUnfinishedUpgrade)
     EXPECT_EQ(deployment.when.date(), QDate(2026, 5, 2));
     const UpgradeFact upgrade = found.upgrade.value_or(UpgradeFact());
     EXPECT_TRUE(upgrade.isRollback && upgrade.isServing);
+    write("record.json", "damaged");
+    found = run(request).value_or(HostFacts()).operations;
+    EXPECT_FALSE(found.deployment.value_or(DeploymentFact{true, {}, {}}).finished);
 }
 
 // Hosts that serve are asked every few seconds: their disks are not opened, and their packages not counted, each time.
