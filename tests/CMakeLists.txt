@@ -74,6 +74,8 @@ if(HOWDAH_BUILD_DESKTOP)
             howdah_add_test(NAME ui_${folder} MAIN howdah_ui_test_main SOURCES ${sources} LIBS howdah_ui_${folder} howdah_test_support LABELS ${labels})
         endif()
     endforeach()
+    target_sources(ui_monitor PRIVATE unit/ui/wizard_review/compared.cpp)
+    set_source_files_properties(unit/ui/wizard_review/compared.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_sources(ui_window PRIVATE unit/ui/monitor/live_sample.cpp)
 
     # Alone, so that the gallery, which has a main() of its own, can do without it.

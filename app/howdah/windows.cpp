@@ -4,8 +4,6 @@
 #include "ui/window/main_window.h"
 #include "ui/wizard/hosts/host_edits.h"
 
-#include <QApplication>
-
 namespace howdah {
 
 namespace {
@@ -26,26 +24,11 @@ QStringList Windows::stepNames()
     return names;
 }
 
-void Windows::showClusters()
-{
-    for (QWidget *widget : QApplication::topLevelWidgets()) {
-        auto *window = qobject_cast<ui::MainWindow *>(widget);
-        if (window == nullptr || window->hasProject() || !window->isVisible())
-            continue;
-        window->setWindowState(window->windowState() & ~Qt::WindowMinimized);
-        window->raise();
-        window->activateWindow();
-        return;
-    }
-    show({});
-}
-
 ui::MainWindow *Windows::show(const QString &path, const QString &step)
 {
     auto *window = new ui::MainWindow(access_, recent_);
     window->setAttribute(Qt::WA_DeleteOnClose);
     connect(window, &ui::MainWindow::windowWanted, this, [this](const QString &other) { show(other); });
-    connect(window, &ui::MainWindow::clustersWanted, this, &Windows::showClusters);
     connect(window, &ui::MainWindow::newProjectWanted, this, [this](bool import) {
         ui::MainWindow *other = show({});
         import ? other->importProject() : other->begin(ui::suggestedProject());

@@ -24,8 +24,6 @@ public:
     ui::MainWindow *show(const QString &path, const QString &step = {});
 
 private:
-    void showClusters(); ///< in the window that has the start page, else in a new one
-
     ui::Access access_;
     ui::RecentProjects recent_;
 };

@@ -92,7 +92,7 @@ tl::unexpected<Error> withoutAuthorityKey(const QString &what)
         TlsText::tr(
             "if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. "
             "Otherwise add the CA key as secret \"%1\". If the key is lost, replace the CA "
-            "with howdahctl renew PROJECT --authority (desktop app: Maintenance > Rotate the CA)")
+            "with howdahctl renew PROJECT --authority")
             .arg(QLatin1String(secret_name::authorityKey)),
         {},
         ErrorCode::outdatedSecrets});

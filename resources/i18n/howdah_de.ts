@@ -1579,10 +1579,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Stellen Sie das Projekt erneut bereit, um das Zertifikat zu erneuern.</translation>
     </message>
     <message>
-        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use Recover in the Cluster menu, or howdahctl recover.</source>
-        <translation>Starten Sie etcd auf %1; sobald das Quorum wieder besteht, ist nichts weiter zu tun. Wenn der Verlust dauerhaft ist, verwenden Sie „Wiederherstellen“ im Menü „Cluster“ oder howdahctl recover.</translation>
-    </message>
-    <message>
         <source>after pg_rewind, the replica is waiting for the next write on the leader, which is idle</source>
         <translation>nach pg_rewind wartet das Replikat auf den nächsten Schreibzugriff auf dem Leader, der im Leerlauf ist</translation>
     </message>
@@ -1709,10 +1705,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>etcd is out of space and cannot grant leases, so Patroni cannot elect a leader</source>
         <translation>etcd hat keinen Speicherplatz mehr und kann keine Leases vergeben, daher kann Patroni keinen Leader wählen</translation>
-    </message>
-    <message>
-        <source>Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.</source>
-        <translation>Geben Sie mit „Wiederherstellen“ im Menü „Cluster“ oder mit howdahctl recover Speicherplatz in etcd frei.</translation>
     </message>
     <message>
         <source>alarm %1 on %2</source>
@@ -2026,10 +2018,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Cluster %1 wurde noch nicht bereitgestellt.</translation>
     </message>
     <message>
-        <source>Deploy it from the Review page of the desktop app, or with howdahctl deploy.</source>
-        <translation>Stellen Sie ihn auf der Seite „Überprüfen“ der Desktop-Anwendung oder mit howdahctl deploy bereit.</translation>
-    </message>
-    <message>
         <source>A switchover to %1 is scheduled for %2.</source>
         <translation>Ein Switchover auf %1 ist für %2 geplant.</translation>
     </message>
@@ -2224,10 +2212,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.</source>
         <translation>PostgreSQL auf %1 ist gestoppt, und Patroni startet es nicht, solange der Cluster pausiert ist.</translation>
-    </message>
-    <message>
-        <source>Resume automatic failover in Monitor, or with howdahctl resume PROJECT.</source>
-        <translation>Setzen Sie das automatische Failover im Monitor oder mit howdahctl resume PROJECT fort.</translation>
     </message>
     <message>
         <source>PostgreSQL has failed on %1.</source>
@@ -2978,10 +2962,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Warten Sie, bis der Vorgang beendet ist.</translation>
     </message>
     <message>
-        <source>Resume it with Maintenance &gt; Major upgrade, or repeat the howdahctl upgrade command.</source>
-        <translation>Setzen Sie den Vorgang mit Wartung &gt; Major-Upgrade fort, oder wiederholen Sie den Befehl howdahctl upgrade.</translation>
-    </message>
-    <message>
         <source>This can be an effect of the operation.</source>
         <translation>Das kann eine Folge des Vorgangs sein.</translation>
     </message>
@@ -2992,6 +2972,26 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Deploy again to resume it. If a host was being removed, repeat its removal instead.</source>
         <translation>Stellen Sie erneut bereit, um sie fortzusetzen. Falls ein Host entfernt wurde, wiederholen Sie stattdessen das Entfernen.</translation>
+    </message>
+    <message>
+        <source>Deploy it with howdahctl deploy.</source>
+        <translation>Stellen Sie ihn mit howdahctl deploy bereit.</translation>
+    </message>
+    <message>
+        <source>Free space in etcd with howdahctl recover.</source>
+        <translation>Geben Sie mit howdahctl recover Speicherplatz in etcd frei.</translation>
+    </message>
+    <message>
+        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use howdahctl recover.</source>
+        <translation>Starten Sie etcd auf %1; sobald das Quorum wieder besteht, ist nichts weiter zu tun. Wenn der Verlust dauerhaft ist, verwenden Sie howdahctl recover.</translation>
+    </message>
+    <message>
+        <source>To resume it, run howdahctl upgrade again.</source>
+        <translation>Um es fortzusetzen, führen Sie howdahctl upgrade erneut aus.</translation>
+    </message>
+    <message>
+        <source>Resume automatic failover with howdahctl resume PROJECT.</source>
+        <translation>Setzen Sie das automatische Failover mit howdahctl resume PROJECT fort.</translation>
     </message>
 </context>
 <context>
@@ -3545,6 +3545,30 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 has not finished. %2 started it at %3.</source>
         <translation>%1 ist nicht abgeschlossen. Gestartet von %2 um %3.</translation>
+    </message>
+    <message>
+        <source>Pause of automatic failover</source>
+        <translation>Pausieren des automatischen Failovers</translation>
+    </message>
+    <message>
+        <source>Resumption of automatic failover</source>
+        <translation>Fortsetzen des automatischen Failovers</translation>
+    </message>
+    <message>
+        <source>Configuration change</source>
+        <translation>Konfigurationsänderung</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Wiederherstellungstest</translation>
+    </message>
+    <message>
+        <source>a member</source>
+        <translation>einem Mitglied</translation>
     </message>
 </context>
 <context>
@@ -8716,10 +8740,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Diese Subskriptionen schreiben nicht in die wiederhergestellte Tabelle: %1. Soll eine davon das tun, leeren Sie die Tabelle und führen Sie ALTER SUBSCRIPTION … REFRESH PUBLICATION aus.</translation>
     </message>
     <message>
-        <source>These logical replication slots are withheld: %1. Reset their consumers, and then release the slots with howdahctl release-slots, or from the alert in Monitor.</source>
-        <translation>Diese logischen Replikations-Slots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück und geben Sie die Slots dann mit howdahctl release-slots oder über den Alarm im Monitor frei.</translation>
-    </message>
-    <message>
         <source>Release the replication slots %1</source>
         <translation>Replikations-Slots %1 freigeben</translation>
     </message>
@@ -8810,6 +8830,50 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The service stays stopped until you start it, deploy, or the host reboots.</source>
         <translation>Der Dienst bleibt gestoppt, bis Sie ihn starten, das Projekt bereitstellen oder der Host neu startet.</translation>
+    </message>
+    <message>
+        <source>Writes stop while %1 restarts</source>
+        <translation>Keine Schreibzugriffe, während %1 neu startet</translation>
+    </message>
+    <message>
+        <source>None for writes; the clients of %1 are disconnected</source>
+        <translation>Keine für Schreibzugriffe; die Clients von %1 werden getrennt</translation>
+    </message>
+    <message>
+        <source>Writes stop until %1 is back</source>
+        <translation>Keine Schreibzugriffe, bis %1 wieder läuft</translation>
+    </message>
+    <message>
+        <source>These logical replication slots are withheld: %1. Reset their consumers, and then release the slots with howdahctl release-slots.</source>
+        <translation>Diese logischen Replikations-Slots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück und geben Sie die Slots dann mit howdahctl release-slots frei.</translation>
+    </message>
+    <message>
+        <source>Writes stop for about 2 to %1 s</source>
+        <translation>Etwa 2 bis %1 s lang keine Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>Writes resume a few seconds after you confirm</source>
+        <translation>Schreibzugriffe sind wenige Sekunden nach Ihrer Bestätigung wieder möglich</translation>
+    </message>
+    <message>
+        <source>the contents of unlogged tables</source>
+        <translation>der Inhalt ungeloggter Tabellen</translation>
+    </message>
+    <message>
+        <source>Writes stop for a few seconds, until %1 is promoted</source>
+        <translation>Einige Sekunden lang keine Schreibzugriffe, bis %1 befördert ist</translation>
+    </message>
+    <message>
+        <source>Clients cannot connect through a load balancer until %1 is back</source>
+        <translation>Clients können sich über keinen Load-Balancer verbinden, bis %1 wieder läuft</translation>
+    </message>
+    <message>
+        <source>The clients of %1 are disconnected</source>
+        <translation>Die Clients von %1 werden getrennt</translation>
+    </message>
+    <message>
+        <source>Writes resume when a member has become the leader</source>
+        <translation>Schreibzugriffe sind wieder möglich, sobald ein Mitglied Leader ist</translation>
     </message>
 </context>
 <context>
@@ -8963,16 +9027,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 von %2 etcd-Mitgliedern haben ihre Daten verloren, aber die Mitglieder des Clusters %3 haben ihre PostgreSQL-Daten noch</translation>
     </message>
     <message>
-        <source>run howdahctl recover instead (desktop app: Cluster &gt; Recover), which rebuilds etcd and starts the most advanced member first</source>
-        <translation>führen Sie stattdessen howdahctl recover aus (Desktop-App: Cluster &gt; Wiederherstellen); das baut etcd neu auf und startet das Mitglied mit den neuesten Daten zuerst</translation>
-    </message>
-    <message>
         <source>etcd is out of space (NOSPACE alarm) and rejects writes</source>
         <translation>etcd hat keinen Speicherplatz mehr (NOSPACE-Alarm) und lehnt Schreibzugriffe ab</translation>
-    </message>
-    <message>
-        <source>free space in etcd first with howdahctl recover (desktop app: Cluster &gt; Recover)</source>
-        <translation>geben Sie zuerst mit howdahctl recover Speicherplatz in etcd frei (Desktop-App: Cluster &gt; Wiederherstellen)</translation>
     </message>
     <message>
         <source>the other etcd members reach %1 at %2, but the project specifies %3</source>
@@ -9369,10 +9425,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>makes PostgreSQL on %1 listen on %2 after its next restart</source>
         <translation>lässt PostgreSQL auf %1 nach dem nächsten Neustart auf %2 lauschen</translation>
-    </message>
-    <message>
-        <source>run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT</source>
-        <translation>führen Sie danach einen rollierenden Neustart aus, im Monitor oder mit howdahctl restart --role any PROJECT</translation>
     </message>
     <message>
         <source>restricts write requests to Patroni&apos;s REST API on %1 to the members; read access is unchanged</source>
@@ -10545,10 +10597,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>diese Secrets sind veraltet: mit ihnen würde etcd widerrufene Zertifikate wieder akzeptieren (%1 auf %2)</translation>
     </message>
     <message>
-        <source>read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets (desktop app: Merge changes, in Review)</source>
-        <translation>lesen Sie die aktuellen Secrets mit howdahctl pull PROJECT --with-secrets von den Hosts (Desktop-App: „Änderungen zusammenführen“ unter „Überprüfen“)</translation>
-    </message>
-    <message>
         <source>these secrets are out of date: with them, the hosts would trust the previous CA again</source>
         <translation>diese Secrets sind veraltet: mit ihnen würden die Hosts wieder der vorherigen CA vertrauen</translation>
     </message>
@@ -11301,12 +11349,28 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1 neu starten</translation>
     </message>
     <message>
-        <source>the role cannot log in until you run howdahctl rotate PROJECT %1 (desktop app: Maintenance &gt; Rotate passwords)</source>
-        <translation>die Rolle kann sich erst anmelden, wenn Sie howdahctl rotate PROJECT %1 ausführen (Desktop-App: Wartung &gt; Passwörter wechseln)</translation>
-    </message>
-    <message>
         <source>Run %1 first (desktop app: Maintenance &gt; Major upgrade).</source>
         <translation>Führen Sie zuerst %1 aus (Desktop-App: Wartung &gt; Major-Upgrade).</translation>
+    </message>
+    <message>
+        <source>run howdahctl recover instead, which rebuilds etcd and starts the most advanced member first</source>
+        <translation>führen Sie stattdessen howdahctl recover aus; das baut etcd neu auf und startet das Mitglied mit den neuesten Daten zuerst</translation>
+    </message>
+    <message>
+        <source>free space in etcd first with howdahctl recover</source>
+        <translation>geben Sie zuerst mit howdahctl recover Speicherplatz in etcd frei</translation>
+    </message>
+    <message>
+        <source>run a rolling restart afterward, with howdahctl restart --role any PROJECT</source>
+        <translation>führen Sie danach mit howdahctl restart --role any PROJECT einen rollierenden Neustart aus</translation>
+    </message>
+    <message>
+        <source>the role cannot log in until you run howdahctl rotate PROJECT %1</source>
+        <translation>die Rolle kann sich erst anmelden, wenn Sie howdahctl rotate PROJECT %1 ausführen</translation>
+    </message>
+    <message>
+        <source>read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets</source>
+        <translation>lesen Sie die aktuellen Secrets mit howdahctl pull PROJECT --with-secrets von den Hosts</translation>
     </message>
 </context>
 <context>
@@ -14830,8 +14894,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>nur ein mit TLS bereitgestellter Cluster hat eine CA</translation>
     </message>
     <message>
-        <source>if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. Otherwise add the CA key as secret &quot;%1&quot;. If the key is lost, replace the CA with howdahctl renew PROJECT --authority (desktop app: Maintenance &gt; Rotate the CA)</source>
-        <translation>falls jemand aus Ihrem Team diese Änderung bereitgestellt hat, holen Sie die Zertifikate mit howdahctl pull PROJECT --with-secrets. Fügen Sie andernfalls den CA-Schlüssel als Secret „%1“ hinzu. Ist der Schlüssel verloren, ersetzen Sie die CA mit howdahctl renew PROJECT --authority (Desktop-App: Wartung &gt; CA wechseln)</translation>
+        <source>if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. Otherwise add the CA key as secret &quot;%1&quot;. If the key is lost, replace the CA with howdahctl renew PROJECT --authority</source>
+        <translation>falls jemand aus Ihrem Team diese Änderung bereitgestellt hat, holen Sie die Zertifikate mit howdahctl pull PROJECT --with-secrets. Fügen Sie andernfalls den CA-Schlüssel als Secret „%1“ hinzu. Ist der Schlüssel verloren, ersetzen Sie die CA mit howdahctl renew PROJECT --authority</translation>
     </message>
 </context>
 <context>
@@ -15169,10 +15233,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>%1: not confirmed after %2 s</source>
         <translation>%1: nach %2 s nicht bestätigt</translation>
-    </message>
-    <message>
-        <source>The operation may still complete. Check in Monitor or with howdahctl status.</source>
-        <translation>Der Vorgang wird möglicherweise noch abgeschlossen. Prüfen Sie dies im Monitor oder mit howdahctl status.</translation>
     </message>
     <message>
         <source>the cluster status confirms the change</source>
@@ -15743,10 +15803,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Falls in %1 Dateien verbleiben, werden sie bei einer Wiederherstellung mit demselben Ziel wiederverwendet.</translation>
     </message>
     <message>
-        <source>To open or remove the copy, use howdahctl copies, or Backups &gt; Kept copies in the desktop app.</source>
-        <translation>Um die Kopie zu öffnen oder zu entfernen, verwenden Sie howdahctl copies oder in der Desktop-App Backups &gt; Aufbewahrte Kopien.</translation>
-    </message>
-    <message>
         <source>%1 has no backup yet; run howdahctl recover to take it and to start the remaining replicas</source>
         <translation>%1 hat noch kein Backup; führen Sie howdahctl recover aus, um es zu erstellen und die übrigen Replikate zu starten</translation>
     </message>
@@ -15849,10 +15905,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Run the restore test again.</source>
         <translation>Führen Sie den Wiederherstellungstest erneut aus.</translation>
-    </message>
-    <message>
-        <source>Save it with howdahctl connect PROJECT --ca new-ca.pem (desktop app: Cluster &gt; Connect, Save certificate).</source>
-        <translation>Speichern Sie die Datei mit howdahctl connect PROJECT --ca new-ca.pem (Desktop-App: Cluster &gt; Verbinden, Zertifikat speichern).</translation>
     </message>
     <message>
         <source>No host had a certificate, so the CA is replaced in one run. Clients that verify the server need the new CA file before they can connect.</source>
@@ -16065,10 +16117,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>the services of cluster %1, and its deployment record and history on the hosts</source>
         <translation>die Dienste von Cluster %1 sowie sein Bereitstellungsdatensatz und sein Verlauf auf den Hosts</translation>
-    </message>
-    <message>
-        <source>The data directories and the backups are kept.</source>
-        <translation>Die Datenverzeichnisse und die Backups bleiben erhalten.</translation>
     </message>
     <message>
         <source>Decommission cluster %1</source>
@@ -17573,10 +17621,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Leader war %1 lang nicht verfügbar.</translation>
     </message>
     <message>
-        <source>To see the space that the kept data takes, or to remove it, use howdahctl copies, or Backups &gt; Kept copies in the desktop app.</source>
-        <translation>Um den Speicherplatz der aufbewahrten Daten anzuzeigen oder sie zu entfernen, verwenden Sie howdahctl copies oder in der Desktop-App Backups &gt; Aufbewahrte Kopien.</translation>
-    </message>
-    <message>
         <source>%1, but some steps failed</source>
         <translation>%1, aber einige Schritte sind fehlgeschlagen</translation>
     </message>
@@ -17869,16 +17913,60 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Leader von %1 hat nicht geantwortet, daher fehlen hier möglicherweise seine Publikationen und Subskriptionen. Im Klon wird jede Subskription deaktiviert.</translation>
     </message>
     <message>
-        <source>PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications that have it keep working. Store it as &quot;%2&quot; in the secrets, or set a new one with howdahctl rotate PROJECT %2 (desktop app: Maintenance &gt; Rotate passwords).</source>
-        <translation>PostgreSQL speichert vom Passwort der Rolle %1 nur einen Hash, daher lässt es sich nicht wiederherstellen; Anwendungen, die es kennen, funktionieren weiterhin. Speichern Sie es als „%2“ in den Secrets oder legen Sie mit howdahctl rotate PROJECT %2 ein neues fest (Desktop-App: Wartung &gt; Passwörter wechseln).</translation>
-    </message>
-    <message>
         <source>The CA key of cluster %1 is never copied to a host, and is needed only to add a host or renew a certificate. Replace the CA with three runs of howdahctl renew PROJECT --authority (desktop app: Maintenance &gt; Rotate the CA).</source>
         <translation>Der CA-Schlüssel von Cluster %1 wird nie auf einen Host kopiert und nur benötigt, um einen Host hinzuzufügen oder ein Zertifikat zu erneuern. Ersetzen Sie die CA mit drei Läufen von howdahctl renew PROJECT --authority (Desktop-App: Wartung &gt; CA wechseln).</translation>
     </message>
     <message>
-        <source>To shut the cluster down, use howdahctl decommission (desktop app: Maintenance &gt; Decommission cluster).</source>
-        <translation>Um den Cluster stillzulegen, verwenden Sie howdahctl decommission (Desktop-App: Wartung &gt; Cluster außer Betrieb nehmen).</translation>
+        <source>Save it with howdahctl connect PROJECT --ca new-ca.pem.</source>
+        <translation>Speichern Sie es mit howdahctl connect PROJECT --ca new-ca.pem.</translation>
+    </message>
+    <message>
+        <source>Writes stop for about %1 to %2 s, and then again for a few seconds</source>
+        <translation>Etwa %1 bis %2 s lang keine Schreibzugriffe, danach noch einmal für einige Sekunden</translation>
+    </message>
+    <message>
+        <source>Writes stop twice for a few seconds</source>
+        <translation>Zweimal einige Sekunden lang keine Schreibzugriffe</translation>
+    </message>
+    <message>
+        <source>Afterward, clients must connect directly to the original primary. Howdah&apos;s load balancers and automatic failover will no longer work.</source>
+        <translation>Danach müssen sich Clients direkt mit dem ursprünglichen Primärserver verbinden. Die Load-Balancer von Howdah und das automatische Failover funktionieren dann nicht mehr.</translation>
+    </message>
+    <message>
+        <source>The operation may still complete. Check with howdahctl status.</source>
+        <translation>Der Vorgang wird möglicherweise noch abgeschlossen. Prüfen Sie dies mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications that have it keep working. Store it as &quot;%2&quot; in the secrets, or set a new one with howdahctl rotate PROJECT %2.</source>
+        <translation>PostgreSQL speichert vom Passwort der Rolle %1 nur einen Hash, daher lässt es sich nicht wiederherstellen; Anwendungen, die es kennen, funktionieren weiterhin. Speichern Sie es als „%2“ in den Secrets oder legen Sie mit howdahctl rotate PROJECT %2 ein neues fest.</translation>
+    </message>
+    <message>
+        <source>The data directories, the kept copies and the backups stay.</source>
+        <translation>Die Datenverzeichnisse, die aufbewahrten Kopien und die Backups bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>To shut the cluster down, use howdahctl decommission.</source>
+        <translation>Um den Cluster außer Betrieb zu nehmen, verwenden Sie howdahctl decommission.</translation>
+    </message>
+    <message>
+        <source>The clients of %1 are disconnected</source>
+        <translation>Die Clients von %1 werden getrennt</translation>
+    </message>
+    <message>
+        <source>To open or remove the copy, use howdahctl copies.</source>
+        <translation>Um die Kopie zu öffnen oder zu entfernen, verwenden Sie howdahctl copies.</translation>
+    </message>
+    <message>
+        <source>Writes stop for a few seconds if the leader or a load balancer must restart</source>
+        <translation>Einige Sekunden lang keine Schreibzugriffe, falls der Leader oder ein Load-Balancer neu starten muss</translation>
+    </message>
+    <message>
+        <source>Clients may be unable to connect until this run has ended</source>
+        <translation>Clients können sich möglicherweise erst nach dem Ende dieses Laufs verbinden</translation>
+    </message>
+    <message>
+        <source>To see the space that the kept data takes, or to remove it, use howdahctl copies.</source>
+        <translation>Um den Speicherplatz der aufbewahrten Daten anzuzeigen oder sie zu entfernen, verwenden Sie howdahctl copies.</translation>
     </message>
 </context>
 <context>
@@ -20065,10 +20153,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::AuthorityDialog</name>
     <message>
-        <source>Rotate the CA of %1</source>
-        <translation>CA von %1 wechseln</translation>
-    </message>
-    <message>
         <source>&amp;Run this step</source>
         <translation>Diesen Schritt &amp;ausführen</translation>
     </message>
@@ -20083,6 +20167,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>This takes three runs: (1) the hosts trust a new CA as well, (2) the new CA signs all certificates, (3) the old CA is no longer trusted. Clients that verify the server need the new CA certificate before step 2. The key of the old CA is not needed.</source>
         <translation>Dafür sind drei Läufe nötig: (1) Die Hosts vertrauen zusätzlich einer neuen CA, (2) die neue CA signiert alle Zertifikate, (3) der alten CA wird nicht mehr vertraut. Clients, die den Server prüfen, benötigen das neue CA-Zertifikat vor Schritt 2. Der Schlüssel der alten CA wird nicht benötigt.</translation>
+    </message>
+    <message>
+        <source>Rotate the CA</source>
+        <translation>CA wechseln</translation>
     </message>
 </context>
 <context>
@@ -20107,16 +20195,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::BackupDialog</name>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>Back &amp;up</source>
         <translation>&amp;Backup erstellen</translation>
-    </message>
-    <message>
-        <source>Backup: %1</source>
-        <translation>Backup: %1</translation>
     </message>
     <message>
         <source>Full: the entire database cluster</source>
@@ -20131,10 +20211,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Backup-Art</translation>
     </message>
     <message>
-        <source>Back up %1 now</source>
-        <translation>Backup von %1 jetzt erstellen</translation>
-    </message>
-    <message>
         <source>T&amp;ype</source>
         <translation>&amp;Art</translation>
     </message>
@@ -20147,24 +20223,28 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Backups jenseits der Aufbewahrungsgrenze werden anschließend entfernt.</translation>
     </message>
     <message>
-        <source>The backup continues on the host if you close this dialog or the app.</source>
-        <translation>Das Backup läuft auf dem Host weiter, wenn Sie diesen Dialog oder die Anwendung schließen.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Backing up %1</source>
-        <translation>Backup von %1 wird erstellt</translation>
-    </message>
-    <message>
         <source>Repository</source>
         <translation>Repository</translation>
     </message>
     <message>
         <source>&amp;Repository</source>
         <translation>&amp;Repository</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>Full backup</source>
+        <translation>Vollständiges Backup</translation>
+    </message>
+    <message>
+        <source>Differential backup</source>
+        <translation>Differenzielles Backup</translation>
+    </message>
+    <message>
+        <source>The backup continues on the host if you close Howdah.</source>
+        <translation>Das Backup läuft auf dem Host weiter, wenn Sie Howdah schließen.</translation>
     </message>
 </context>
 <context>
@@ -20633,10 +20713,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::CertificatesDialog</name>
     <message>
-        <source>Renew the certificates of %1</source>
-        <translation>Zertifikate von %1 erneuern</translation>
-    </message>
-    <message>
         <source>Every host gets a new key and certificate from the same CA. Clients need no change.</source>
         <translation>Jeder Host erhält einen neuen Schlüssel und ein neues Zertifikat von derselben CA. An den Clients ist keine Änderung nötig.</translation>
     </message>
@@ -20651,6 +20727,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The old certificates will be revoked</source>
         <translation>Die alten Zertifikate werden widerrufen</translation>
+    </message>
+    <message>
+        <source>Renew certificates</source>
+        <translation>Zertifikate erneuern</translation>
     </message>
 </context>
 <context>
@@ -20693,6 +20773,20 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Save my version as…</source>
         <translation>Meine Version speichern unter…</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ChangesBar</name>
+    <message>
+        <source>Review changes</source>
+        <translation>Änderungen überprüfen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n change(s) not deployed: %1</source>
+        <translation>
+            <numerusform>%n Änderung ist nicht bereitgestellt: %1</numerusform>
+            <numerusform>%n Änderungen sind nicht bereitgestellt: %1</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -21310,18 +21404,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;Anwenden</translation>
     </message>
     <message>
-        <source>Configuration: %1</source>
-        <translation>Konfiguration: %1</translation>
-    </message>
-    <message>
-        <source>Dynamic configuration of %1</source>
-        <translation>Dynamische Konfiguration von %1</translation>
-    </message>
-    <message>
-        <source>Stored in etcd and shared by all members. Changes are sent only when you click “Apply”.</source>
-        <translation>Wird in etcd gespeichert und gilt für alle Mitglieder. Änderungen werden erst gesendet, wenn Sie auf „Anwenden“ klicken.</translation>
-    </message>
-    <message>
         <source>Configuration</source>
         <translation>Konfiguration</translation>
     </message>
@@ -21346,8 +21428,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Konfiguration in das Projekt kopieren</translation>
     </message>
     <message>
-        <source>&amp;Rolling restart…</source>
-        <translation>&amp;Rollierender Neustart…</translation>
+        <source>Patroni configuration</source>
+        <translation>Patroni-Konfiguration</translation>
+    </message>
+    <message>
+        <source>Changes Patroni’s dynamic configuration in etcd directly, without a deployment.</source>
+        <translation>Ändert die dynamische Konfiguration von Patroni direkt in etcd, ohne Bereitstellung.</translation>
     </message>
 </context>
 <context>
@@ -21653,10 +21739,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::DecommissionDialog</name>
     <message>
-        <source>Decommission cluster %1</source>
-        <translation>Cluster %1 außer Betrieb nehmen</translation>
-    </message>
-    <message>
         <source>Stops the cluster, archives the last WAL, and removes Howdah&apos;s services, firewall rules and files from the hosts.</source>
         <translation>Stoppt den Cluster, archiviert das letzte WAL und entfernt die Dienste, Firewall-Regeln und Dateien von Howdah von den Hosts.</translation>
     </message>
@@ -21673,16 +21755,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Nicht erreichbare Hosts a&amp;uslassen</translation>
     </message>
     <message>
-        <source>Type %1 to confirm:</source>
-        <translation>Geben Sie zur Bestätigung %1 ein:</translation>
-    </message>
-    <message>
         <source>&amp;Decommission</source>
         <translation>Außer Betrieb ne&amp;hmen</translation>
     </message>
     <message>
-        <source>There is no plan to run.</source>
-        <translation>Es gibt keinen Plan zum Ausführen.</translation>
+        <source>Decommission</source>
+        <translation>Außer Betrieb nehmen</translation>
     </message>
 </context>
 <context>
@@ -21844,10 +21922,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Bereitstellen</translation>
     </message>
     <message>
-        <source>&amp;Stop…</source>
-        <translation>S&amp;toppen…</translation>
-    </message>
-    <message>
         <source>Review shows the planned files and commands before anything is changed. Click Deploy there to apply them. This page then shows each host’s progress, any failures and the final verification.</source>
         <translation>Die Seite „Überprüfen“ zeigt die geplanten Dateien und Befehle, bevor etwas geändert wird. Klicken Sie dort auf „Bereitstellen“, um sie anzuwenden. Diese Seite zeigt dann den Fortschritt jedes Hosts, etwaige Fehler und die abschließende Prüfung.</translation>
     </message>
@@ -21856,183 +21930,26 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Zu „Über&amp;prüfen“</translation>
     </message>
     <message>
-        <source>All hosts match the project</source>
-        <translation>Alle Hosts entsprechen dem Projekt</translation>
-    </message>
-    <message>
-        <source>%1 of %2 steps done</source>
-        <translation>%1 von %2 Schritten erledigt</translation>
-    </message>
-    <message>
-        <source>%1 failed</source>
-        <translation>%1 fehlgeschlagen</translation>
-    </message>
-    <message>
-        <source>%1 unreachable, retrying</source>
-        <translation>%1 nicht erreichbar, neuer Versuch läuft</translation>
-    </message>
-    <message>
-        <source>Stopping the running steps cleanly</source>
-        <translation>Laufende Schritte werden geordnet gestoppt</translation>
-    </message>
-    <message>
-        <source>Continuing on the other hosts</source>
-        <translation>Wird auf den anderen Hosts fortgesetzt</translation>
-    </message>
-    <message>
-        <source>Comparing the hosts again…</source>
-        <translation>Hosts werden erneut verglichen…</translation>
-    </message>
-    <message>
-        <source>Applies the changes shown in Review, then verifies the cluster.</source>
-        <translation>Wendet die unter „Überprüfen“ gezeigten Änderungen an und prüft dann den Cluster.</translation>
-    </message>
-    <message>
-        <source>started %1 · %2</source>
-        <translation>gestartet %1 · %2</translation>
-    </message>
-    <message>
-        <source>&amp;Resume</source>
-        <translation>&amp;Fortsetzen</translation>
-    </message>
-    <message>
-        <source>Compares the hosts again and runs the remaining steps</source>
-        <translation>Vergleicht die Hosts erneut und führt die verbleibenden Schritte aus</translation>
-    </message>
-    <message>
-        <source>%1 is running and verified</source>
-        <translation>%1 läuft und ist geprüft</translation>
-    </message>
-    <message>
-        <source>&amp;Open Monitor</source>
-        <translation>Mon&amp;itor öffnen</translation>
-    </message>
-    <message>
-        <source>Save &amp;deployment report…</source>
-        <translation>Bereitstellungsbericht speicher&amp;n…</translation>
-    </message>
-    <message>
-        <source>All steps succeeded, but verification is incomplete</source>
-        <translation>Alle Schritte waren erfolgreich, aber die Prüfung ist unvollständig</translation>
-    </message>
-    <message>
-        <source>Re&amp;peat verification</source>
-        <translation>P&amp;rüfung wiederholen</translation>
-    </message>
-    <message>
-        <source>%1: all %2 steps done</source>
-        <translation>%1: alle %2 Schritte erledigt</translation>
-    </message>
-    <message>
-        <source>%1: %2 of %3 steps remaining</source>
-        <translation>%1: noch %2 von %3 Schritten</translation>
-    </message>
-    <message>
-        <source>“%1” will be interrupted and restarts when you resume</source>
-        <translation>„%1“ wird unterbrochen und beginnt beim Fortsetzen von vorn</translation>
-    </message>
-    <message>
-        <source>“%1” was interrupted and restarts when you resume</source>
-        <translation>„%1“ wurde unterbrochen und beginnt beim Fortsetzen von vorn</translation>
-    </message>
-    <message>
-        <source>Completed steps are not rolled back.</source>
-        <translation>Abgeschlossene Schritte werden nicht zurückgerollt.</translation>
-    </message>
-    <message>
-        <source>Stop</source>
-        <translation>Stoppen</translation>
-    </message>
-    <message>
-        <source>Save deployment report</source>
-        <translation>Bereitstellungsbericht speichern</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Text (*.txt)</translation>
-    </message>
-    <message>
-        <source>Saved %1</source>
-        <translation>%1 gespeichert</translation>
-    </message>
-    <message>
-        <source>Could not write %1: %2</source>
-        <translation>Konnte %1 nicht schreiben: %2</translation>
-    </message>
-    <message>
-        <source>Keep r&amp;unning</source>
-        <translation>We&amp;iterlaufen lassen</translation>
-    </message>
-    <message>
-        <source>taking longer than previous runs</source>
-        <translation>dauert länger als frühere Läufe</translation>
-    </message>
-    <message>
-        <source>about %1 left</source>
-        <translation>noch etwa %1</translation>
-    </message>
-    <message>
-        <source>Connec&amp;t…</source>
-        <translation>&amp;Verbinden…</translation>
-    </message>
-    <message>
-        <source>The time limit was reached. No host was left partially changed</source>
-        <translation>Das Zeitlimit wurde erreicht. Auf keinem Host blieb eine Änderung unvollständig</translation>
-    </message>
-    <message>
-        <source>Verifying the result…</source>
-        <translation>Ergebnis wird geprüft…</translation>
-    </message>
-    <message>
-        <source>You stopped the run</source>
-        <translation>Sie haben den Lauf gestoppt</translation>
-    </message>
-    <message>
-        <source>Stop this run?</source>
-        <translation>Diesen Lauf stoppen?</translation>
-    </message>
-    <message>
-        <source>Save recover&amp;y kit…</source>
-        <translation>Wiederherstellungspa&amp;ket speichern…</translation>
-    </message>
-    <message>
         <source>No deployment is running</source>
         <translation>Es läuft keine Bereitstellung</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::Deployment</name>
+    <message>
+        <source>Deployment</source>
+        <translation>Bereitstellung</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::DeploymentDialog</name>
     <message>
-        <source>Steps and commands</source>
-        <translation>Schritte und Befehle</translation>
+        <source>Restarts</source>
+        <translation>Neustarts</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>&amp;Preview again</source>
-        <translation>Neue &amp;Vorschau</translation>
-    </message>
-    <message>
-        <source>&amp;Preview</source>
-        <translation>&amp;Vorschau</translation>
-    </message>
-    <message>
-        <source>Querying the hosts…</source>
-        <translation>Hosts werden abgefragt…</translation>
-    </message>
-    <message>
-        <source>The preview does not change the cluster.</source>
-        <translation>Die Vorschau ändert nichts am Cluster.</translation>
-    </message>
-    <message>
-        <source>Press Preview to see the plan</source>
-        <translation>Klicken Sie auf „Vorschau“, um den Plan zu sehen</translation>
-    </message>
-    <message>
-        <source>Restarts: %1</source>
-        <translation>Neustarts: %1</translation>
+        <source>The clients of a service are disconnected when it restarts</source>
+        <translation>Die Clients eines Dienstes werden getrennt, wenn er neu startet</translation>
     </message>
 </context>
 <context>
@@ -22729,24 +22646,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;Absturz des Leaders</translation>
     </message>
     <message>
-        <source>Type the cluster name, %1, to confirm the drill:</source>
-        <translation>Geben Sie den Clusternamen %1 ein, um die Failover-Übung zu bestätigen:</translation>
-    </message>
-    <message>
         <source>Start drill</source>
         <translation>Übung starten</translation>
-    </message>
-    <message>
-        <source>S&amp;top drill</source>
-        <translation>Übung s&amp;toppen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Failover drill: %1</source>
-        <translation>Failover-Übung: %1</translation>
     </message>
     <message>
         <source>Measure downtime and data loss when the leader changes</source>
@@ -22757,12 +22658,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;Switchover</translation>
     </message>
     <message>
-        <source>The drill cannot start now.</source>
-        <translation>Die Failover-Übung kann derzeit nicht gestartet werden.</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
+        <source>Failover drill</source>
+        <translation>Failover-Übung</translation>
     </message>
 </context>
 <context>
@@ -22892,20 +22789,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::FailoverDialog</name>
     <message>
-        <source>Type the cluster name, %1, to confirm the failover:</source>
-        <translation>Geben Sie den Clusternamen %1 ein, um das Failover zu bestätigen:</translation>
-    </message>
-    <message>
         <source>Fail over</source>
         <translation>Failover ausführen</translation>
-    </message>
-    <message>
-        <source>Failover: %1</source>
-        <translation>Failover: %1</translation>
-    </message>
-    <message>
-        <source>Failover can lose committed transactions</source>
-        <translation>Bei einem Failover können committete Transaktionen verloren gehen</translation>
     </message>
     <message>
         <source>The cluster has no leader, and the last WAL position of the previous leader is unknown.</source>
@@ -22914,10 +22799,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The cluster has no leader, and the last WAL position of %1 cannot be read. It is safer to bring %1 back online.</source>
         <translation>Der Cluster hat keinen Leader, und die letzte WAL-Position von %1 kann nicht gelesen werden. Es ist sicherer, %1 wieder in Betrieb zu nehmen.</translation>
-    </message>
-    <message>
-        <source>Expected data loss</source>
-        <translation>Erwarteter Datenverlust</translation>
     </message>
     <message>
         <source>The old leader is shut down or isolated from all c&amp;lients.</source>
@@ -22963,12 +22844,20 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 holds the leader lock.</source>
         <translation>%1 hält die Leader-Sperre.</translation>
     </message>
+    <message>
+        <source>Failover</source>
+        <translation>Failover</translation>
+    </message>
+    <message>
+        <source>Estimate</source>
+        <translation>Schätzung</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::FailureCard</name>
     <message>
-        <source>Show in &amp;log</source>
-        <translation>Im &amp;Log anzeigen</translation>
+        <source>Show in log</source>
+        <translation>Im Log anzeigen</translation>
     </message>
     <message>
         <source>Previous failure</source>
@@ -23007,14 +22896,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Warten Sie vor dem Fortsetzen, bis die anderen Hosts fertig sind</translation>
     </message>
     <message>
-        <source>Deployment stopped: %1</source>
-        <translation>Bereitstellung gestoppt: %1</translation>
-    </message>
-    <message>
-        <source>Deployment stopped on %1: %2</source>
-        <translation>Bereitstellung auf %1 gestoppt: %2</translation>
-    </message>
-    <message>
         <source>Output from %1, step %2: %3</source>
         <translation>Ausgabe von %1, Schritt %2: %3</translation>
     </message>
@@ -23049,6 +22930,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Fix:</source>
         <translation>Lösung:</translation>
+    </message>
+    <message>
+        <source>The run stopped: %1</source>
+        <translation>Der Lauf wurde gestoppt: %1</translation>
+    </message>
+    <message>
+        <source>The run stopped on %1: %2</source>
+        <translation>Der Lauf wurde auf %1 gestoppt: %2</translation>
     </message>
 </context>
 <context>
@@ -23151,10 +23040,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::GiveBackDialog</name>
     <message>
-        <source>Undo the adoption of %1</source>
-        <translation>Übernahme von %1 rückgängig machen</translation>
-    </message>
-    <message>
         <source>Stops Patroni on every member and starts the original servers again with their own settings and the current data.</source>
         <translation>Stoppt Patroni auf allen Mitgliedern und startet die ursprünglichen Server wieder mit ihren eigenen Einstellungen und den aktuellen Daten.</translation>
     </message>
@@ -23167,12 +23052,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Es gibt keine übernommenen Server</translation>
     </message>
     <message>
-        <source>All clients will be disconnected</source>
-        <translation>Alle Client-Verbindungen werden getrennt</translation>
-    </message>
-    <message>
-        <source>Afterward, clients must connect directly to the original primary. Howdah&apos;s load balancers and automatic failover will no longer work.</source>
-        <translation>Danach müssen sich Clients direkt mit dem ursprünglichen Primärserver verbinden. Die Load-Balancer von Howdah und das automatische Failover funktionieren dann nicht mehr.</translation>
+        <source>Undo adoption</source>
+        <translation>Übernahme rückgängig machen</translation>
     </message>
 </context>
 <context>
@@ -23430,6 +23311,33 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Checking the hosts changes nothing on them.</source>
         <translation>Die Prüfung ändert nichts auf den Hosts.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ImpactBox</name>
+    <message>
+        <source>Downtime</source>
+        <translation>Ausfallzeit</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keiner</translation>
+    </message>
+    <message>
+        <source>Data loss</source>
+        <translation>Datenverlust</translation>
+    </message>
+    <message>
+        <source>No committed data</source>
+        <translation>Keine committeten Daten</translation>
+    </message>
+    <message>
+        <source>Also lost</source>
+        <translation>Ebenfalls verloren</translation>
+    </message>
+    <message>
+        <source>Lost</source>
+        <translation>Verloren</translation>
     </message>
 </context>
 <context>
@@ -23972,8 +23880,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Führen Sie zum Verbinden auf %1 aus:</translation>
     </message>
     <message>
-        <source>You will lose %1. Type %2 to confirm:</source>
-        <translation>Verloren geht: %1. Geben Sie zur Bestätigung %2 ein:</translation>
+        <source>Remove a kept copy</source>
+        <translation>Aufbewahrte Kopie entfernen</translation>
+    </message>
+    <message>
+        <source>In progress: %1</source>
+        <translation>Läuft: %1</translation>
     </message>
 </context>
 <context>
@@ -24175,20 +24087,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>„%1“ läuft noch.</translation>
     </message>
     <message>
-        <source>Keep open</source>
-        <translation>Geöffnet lassen</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
         <source>Operation in progress</source>
         <translation>Vorgang läuft</translation>
-    </message>
-    <message>
-        <source>If you close the window, steps already started continue on the hosts and the rest are skipped. Repeat the operation to complete them. A restore is the exception: it continues until the cluster has a leader.</source>
-        <translation>Wenn Sie das Fenster schließen, laufen bereits gestartete Schritte auf den Hosts weiter, und die übrigen werden übersprungen. Wiederholen Sie den Vorgang, um sie abzuschließen. Eine Ausnahme ist die Wiederherstellung: Sie läuft weiter, bis der Cluster einen Leader hat.</translation>
     </message>
     <message>
         <source>Automatic failover is paused until %1.</source>
@@ -24209,6 +24109,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Resume now</source>
         <translation>Jetzt fortsetzen</translation>
+    </message>
+    <message>
+        <source>If you quit, the remaining steps are skipped. During a restore or an upgrade the database may be down, so Howdah first finishes the steps that cannot be interrupted. The window stays open until then.</source>
+        <translation>Wenn Sie beenden, werden die übrigen Schritte übersprungen. Während einer Wiederherstellung oder eines Upgrades kann die Datenbank gestoppt sein, daher schließt Howdah zuerst die Schritte ab, die nicht unterbrochen werden können. Bis dahin bleibt das Fenster geöffnet.</translation>
     </message>
 </context>
 <context>
@@ -24472,10 +24376,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Ö&amp;ffnen…</translation>
     </message>
     <message>
-        <source>Open &amp;recent</source>
-        <translation>&amp;Zuletzt geöffnet</translation>
-    </message>
-    <message>
         <source>&amp;Save</source>
         <translation>&amp;Speichern</translation>
     </message>
@@ -24624,10 +24524,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Einrichtungssc&amp;hritt</translation>
     </message>
     <message>
-        <source>plan, apply or deploy changes, pull or merge the project from the cluster</source>
-        <translation>Plan, Änderungen anwenden oder bereitstellen, Projekt vom Cluster holen (pull) oder zusammenführen</translation>
-    </message>
-    <message>
         <source>minor upgrade, patch, reboot, operating system</source>
         <translation>Minor-Upgrade, Update, Patch, Neustart, Betriebssystem</translation>
     </message>
@@ -24666,10 +24562,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>maintenance mode, automatic failover</source>
         <translation>Wartungsmodus, automatisches Failover</translation>
-    </message>
-    <message>
-        <source>change parameters, settings, postgresql.conf, Patroni</source>
-        <translation>Parameter ändern, Einstellungen, postgresql.conf, Patroni</translation>
     </message>
     <message>
         <source>repair, start the cluster, power failure, quorum</source>
@@ -24714,6 +24606,30 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Maintenance</source>
         <translation>Wartung</translation>
+    </message>
+    <message>
+        <source>&amp;Update project from the cluster</source>
+        <translation>Projekt aus dem Cluster &amp;aktualisieren</translation>
+    </message>
+    <message>
+        <source>pull or merge changes and secrets</source>
+        <translation>Änderungen und Secrets holen oder zusammenführen, pull, merge</translation>
+    </message>
+    <message>
+        <source>runs, progress, history, run log</source>
+        <translation>Läufe, Fortschritt, Verlauf, Laufprotokoll</translation>
+    </message>
+    <message>
+        <source>plan, apply or deploy changes</source>
+        <translation>Änderungen planen, anwenden oder bereitstellen</translation>
+    </message>
+    <message>
+        <source>edit-config, YAML, ttl, dynamic configuration</source>
+        <translation>edit-config, YAML, ttl, dynamische Konfiguration</translation>
+    </message>
+    <message>
+        <source>change settings, configuration, postgresql.conf</source>
+        <translation>Einstellungen ändern, Konfiguration, postgresql.conf</translation>
     </message>
 </context>
 <context>
@@ -24804,6 +24720,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>In progress: %1</source>
         <translation>Läuft: %1</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
     </message>
 </context>
 <context>
@@ -24948,6 +24868,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Production</source>
         <translation>Produktion</translation>
     </message>
+    <message>
+        <source>Switch to another cluster</source>
+        <translation>Zu einem anderen Cluster wechseln</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MomentField</name>
@@ -25031,10 +24955,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Neu &amp;laden</translation>
     </message>
     <message>
-        <source>&amp;Restart</source>
-        <translation>&amp;Neu starten</translation>
-    </message>
-    <message>
         <source>Change Patroni’s dynamic configuration</source>
         <translation>Dynamische Konfiguration von Patroni ändern</translation>
     </message>
@@ -25057,10 +24977,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>&amp;Cancel switchover…</source>
         <translation>Switchover &amp;abbrechen…</translation>
-    </message>
-    <message>
-        <source>&amp;Edit configuration…</source>
-        <translation>&amp;Konfiguration bearbeiten…</translation>
     </message>
     <message>
         <source>&amp;Restart…</source>
@@ -25259,6 +25175,34 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Recover a table or a database from a backup, while the cluster keeps running</source>
         <translation>Eine Tabelle oder Datenbank aus einem Backup wiederherstellen, während der Cluster weiterläuft</translation>
+    </message>
+    <message>
+        <source>&amp;Edit Patroni configuration…</source>
+        <translation>Patroni-Konfi&amp;guration bearbeiten…</translation>
+    </message>
+    <message>
+        <source>Parameters</source>
+        <translation>Parameter</translation>
+    </message>
+    <message>
+        <source>Show and change the parameters of PostgreSQL</source>
+        <translation>Parameter von PostgreSQL anzeigen und ändern</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Vorgänge</translation>
+    </message>
+    <message>
+        <source>Show running and past operations</source>
+        <translation>Laufende und frühere Vorgänge anzeigen</translation>
+    </message>
+    <message>
+        <source>Continue the upgrade…</source>
+        <translation>Upgrade fortsetzen…</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
     </message>
 </context>
 <context>
@@ -25926,10 +25870,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Host ersetzen</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>No host is changed until you deploy.</source>
         <translation>Bis zur Bereitstellung wird kein Host geändert.</translation>
     </message>
@@ -25988,6 +25928,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Replace %1 with %2</source>
         <translation>%1 durch %2 ersetzen</translation>
+    </message>
+    <message>
+        <source>The clients of %1 are disconnected when it is removed</source>
+        <translation>Die Clients von %1 werden getrennt, wenn der Host entfernt wird</translation>
+    </message>
+    <message>
+        <source>Check the host first.</source>
+        <translation>Prüfen Sie zuerst den Host.</translation>
+    </message>
+    <message>
+        <source>Select the disks first.</source>
+        <translation>Wählen Sie zuerst die Festplatten.</translation>
     </message>
 </context>
 <context>
@@ -26165,45 +26117,22 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::OperationDialog</name>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
+    <name>howdah::ui::OperationFrame</name>
     <message>
         <source>What will happen</source>
         <translation>Was geschehen wird</translation>
     </message>
     <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
     </message>
     <message>
-        <source>Data loss: %1</source>
-        <translation>Datenverlust: %1</translation>
+        <source>Read-only mode is on</source>
+        <translation>Der Nur-Lesen-Modus ist aktiv</translation>
     </message>
     <message>
         <source>Type %1 to confirm:</source>
         <translation>Geben Sie zur Bestätigung %1 ein:</translation>
-    </message>
-    <message>
-        <source>The operation continues if you close this dialog. The result appears under Events.</source>
-        <translation>Der Vorgang läuft weiter, wenn Sie diesen Dialog schließen. Das Ergebnis erscheint unter „Ereignisse“.</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::OperationProgress</name>
-    <message>
-        <source>Copy</source>
-        <translation>Kopieren</translation>
-    </message>
-    <message>
-        <source>Check the current state of the cluster</source>
-        <translation>Aktuellen Zustand des Clusters prüfen</translation>
-    </message>
-    <message>
-        <source>Restore progress</source>
-        <translation>Fortschritt der Wiederherstellung</translation>
     </message>
 </context>
 <context>
@@ -26217,16 +26146,67 @@ Nicht enthalten: %3.</translation>
         <translation>Nach %1 nicht bestätigt</translation>
     </message>
     <message>
-        <source>%1 backup</source>
-        <translation>Backup (%1)</translation>
-    </message>
-    <message>
         <source>The operation may still complete. Monitor keeps polling the cluster and reports it here.</source>
         <translation>Der Vorgang kann noch abgeschlossen werden. Der Monitor fragt den Cluster weiter ab und meldet es hier.</translation>
     </message>
     <message>
         <source>Done: confirmed by Monitor after %1</source>
         <translation>Fertig: nach %1 vom Monitor bestätigt</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::OperationsPanel</name>
+    <message>
+        <source>Show logs</source>
+        <translation>Logs anzeigen</translation>
+    </message>
+    <message>
+        <source>Open run log</source>
+        <translation>Laufprotokoll öffnen</translation>
+    </message>
+    <message>
+        <source>Operations</source>
+        <translation>Vorgänge</translation>
+    </message>
+    <message>
+        <source>Running and past operations</source>
+        <translation>Laufende und frühere Vorgänge</translation>
+    </message>
+    <message>
+        <source>No operation has run from this computer</source>
+        <translation>Von diesem Computer wurde kein Vorgang ausgeführt</translation>
+    </message>
+    <message>
+        <source>Close the Operations panel</source>
+        <translation>Bereich „Vorgänge“ schließen</translation>
+    </message>
+    <message>
+        <source>Close this panel. Running operations continue.</source>
+        <translation>Schließt diesen Bereich. Laufende Vorgänge laufen weiter.</translation>
+    </message>
+    <message>
+        <source>All steps finished</source>
+        <translation>Alle Schritte sind abgeschlossen</translation>
+    </message>
+    <message>
+        <source>The list of events has the result of the verification.</source>
+        <translation>Das Ergebnis der Prüfung steht in der Liste der Ereignisse.</translation>
+    </message>
+    <message>
+        <source>The run was stopped</source>
+        <translation>Der Lauf wurde gestoppt</translation>
+    </message>
+    <message>
+        <source>The end of this run is not shown</source>
+        <translation>Das Ende dieses Laufs wird nicht angezeigt</translation>
+    </message>
+    <message>
+        <source>Its run log is damaged or too long.</source>
+        <translation>Sein Laufprotokoll ist beschädigt oder zu lang.</translation>
+    </message>
+    <message>
+        <source>It was interrupted, or is still running in another program.</source>
+        <translation>Er wurde unterbrochen oder läuft noch in einem anderen Programm.</translation>
     </message>
 </context>
 <context>
@@ -26248,16 +26228,40 @@ Nicht enthalten: %3.</translation>
         <translation>Parameter</translation>
     </message>
     <message>
-        <source>Computed</source>
-        <translation>Berechnet</translation>
+        <source>required</source>
+        <translation>nötig</translation>
     </message>
     <message>
-        <source>Computed on deploy</source>
-        <translation>Bei Bereitstellung berechnet</translation>
+        <source>computed on deploy</source>
+        <translation>wird berechnet</translation>
     </message>
     <message>
-        <source>Override</source>
-        <translation>Eigener Wert</translation>
+        <source>default</source>
+        <translation>Standard</translation>
+    </message>
+    <message>
+        <source>Without this value: %1</source>
+        <translation>Ohne diesen Wert: %1</translation>
+    </message>
+    <message>
+        <source>%1 after the pending restart</source>
+        <translation>%1 nach dem ausstehenden Neustart</translation>
+    </message>
+    <message>
+        <source>Running</source>
+        <translation>Aktuell</translation>
+    </message>
+    <message>
+        <source>Project</source>
+        <translation>Projekt</translation>
+    </message>
+    <message>
+        <source>Unit</source>
+        <translation>Einheit</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
     </message>
 </context>
 <context>
@@ -26395,10 +26399,6 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::PasswordsDialog</name>
     <message>
-        <source>Rotate the passwords of %1</source>
-        <translation>Passwörter von %1 wechseln</translation>
-    </message>
-    <message>
         <source>Open connections continue. New connections need the new password, so reconfigure every application that uses one of the selected secrets.</source>
         <translation>Offene Verbindungen bleiben bestehen. Neue Verbindungen benötigen das neue Passwort. Passen Sie daher jede Anwendung an, die eines der ausgewählten Secrets verwendet.</translation>
     </message>
@@ -26423,16 +26423,20 @@ Nicht enthalten: %3.</translation>
         <translation>neuen Wert eingeben</translation>
     </message>
     <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>New values for %1</source>
-        <translation>Neue Werte für %1</translation>
-    </message>
-    <message>
         <source>The new values are saved in the secret store when you start, before any host is changed.</source>
         <translation>Die neuen Werte werden beim Start im Secret-Speicher abgelegt, bevor ein Host geändert wird.</translation>
+    </message>
+    <message>
+        <source>Rotate passwords</source>
+        <translation>Passwörter wechseln</translation>
+    </message>
+    <message>
+        <source>Select a secret.</source>
+        <translation>Wählen Sie ein Secret.</translation>
+    </message>
+    <message>
+        <source>Type the new value of %1.</source>
+        <translation>Geben Sie den neuen Wert von %1 ein.</translation>
     </message>
 </context>
 <context>
@@ -26542,10 +26546,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Close</source>
         <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>S&amp;how commands…</source>
-        <translation>Befehle anze&amp;igen…</translation>
     </message>
 </context>
 <context>
@@ -27402,21 +27402,6 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::ProjectDelegate</name>
-    <message>
-        <source>Remove from list</source>
-        <translation>Aus Liste entfernen</translation>
-    </message>
-    <message>
-        <source>Locate…</source>
-        <translation>Suchen…</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>Produktion</translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::ProjectDocument</name>
     <message>
         <source>Accept a warning</source>
@@ -27527,6 +27512,46 @@ Nicht enthalten: %3.</translation>
         <source>%1 is the leader</source>
         <translation>%1 ist der Leader</translation>
     </message>
+    <message>
+        <source>%1%</source>
+        <translation>%1 %</translation>
+    </message>
+    <message>
+        <source>none seen</source>
+        <translation>nicht bekannt</translation>
+    </message>
+    <message>
+        <source>failed</source>
+        <translation>ausgefallen</translation>
+    </message>
+    <message>
+        <source>Double-click to locate it</source>
+        <translation>Zum Suchen doppelklicken</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
+    </message>
+    <message>
+        <source>Health</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>Rückstand</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Festplatte</translation>
+    </message>
+    <message>
+        <source>Last backup</source>
+        <translation>Letztes Backup</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Wiederherstellungstest</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ProjectPreview</name>
@@ -27537,10 +27562,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Secrets</source>
         <translation>Secrets</translation>
-    </message>
-    <message>
-        <source>O&amp;pen</source>
-        <translation>&amp;Öffnen</translation>
     </message>
     <message>
         <source>Open &amp;read-only</source>
@@ -27970,36 +27991,8 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::RecoveryDialog</name>
     <message>
-        <source>Planned steps</source>
-        <translation>Geplante Schritte</translation>
-    </message>
-    <message>
-        <source>Check &amp;again</source>
-        <translation>N&amp;ochmals prüfen</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>&amp;Recover</source>
         <translation>Wiederherstelle&amp;n</translation>
-    </message>
-    <message>
-        <source>Recover: %1</source>
-        <translation>Wiederherstellen: %1</translation>
-    </message>
-    <message>
-        <source>Findings</source>
-        <translation>Befunde</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Inspecting all hosts without making changes…</source>
-        <translation>Alle Hosts werden untersucht, ohne etwas zu ändern…</translation>
     </message>
     <message>
         <source>Could not inspect any host.</source>
@@ -28010,16 +28003,8 @@ Nicht enthalten: %3.</translation>
         <translation>%1: %2</translation>
     </message>
     <message>
-        <source>You will lose %1. Type %2 to confirm:</source>
-        <translation>Verloren geht: %1. Geben Sie zur Bestätigung %2 ein:</translation>
-    </message>
-    <message>
-        <source>Stopping…</source>
-        <translation>Wird angehalten…</translation>
-    </message>
-    <message>
-        <source>&amp;Stop</source>
-        <translation>&amp;Anhalten</translation>
+        <source>Recover</source>
+        <translation>Wiederherstellen</translation>
     </message>
 </context>
 <context>
@@ -28027,10 +28012,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Reinitialize</source>
         <translation>Neu initialisieren</translation>
-    </message>
-    <message>
-        <source>Reinitialize: %1</source>
-        <translation>Neu initialisieren: %1</translation>
     </message>
     <message>
         <source>Backup repository, falling back to the leader</source>
@@ -28056,13 +28037,13 @@ Nicht enthalten: %3.</translation>
         <source>&amp;Old data</source>
         <translation>&amp;Alte Daten</translation>
     </message>
+    <message>
+        <source>Replaces the data of %1 with a new base backup.</source>
+        <translation>Ersetzt die Daten von %1 durch eine neue Basissicherung.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RemoveHostDialog</name>
-    <message>
-        <source>Remove a host from %1</source>
-        <translation>Host aus %1 entfernen</translation>
-    </message>
     <message>
         <source>Stops the host&apos;s services, deploys the project without it, and then saves the project. Other pending changes of the project are deployed too.</source>
         <translation>Stoppt die Dienste des Hosts, stellt das Projekt ohne ihn bereit und speichert es anschließend. Andere ausstehende Änderungen des Projekts werden ebenfalls bereitgestellt.</translation>
@@ -28076,20 +28057,12 @@ Nicht enthalten: %3.</translation>
         <translation>Der Host ist ver&amp;loren: entfernen, ohne seine Dienste zu stoppen</translation>
     </message>
     <message>
-        <source>&amp;Switchover…</source>
-        <translation>&amp;Switchover…</translation>
-    </message>
-    <message>
         <source>Host</source>
         <translation>Host</translation>
     </message>
     <message>
         <source>etcd role</source>
         <translation>etcd-Rolle</translation>
-    </message>
-    <message>
-        <source>&amp;Host</source>
-        <translation>&amp;Host</translation>
     </message>
     <message>
         <source>&amp;etcd role</source>
@@ -28110,6 +28083,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Wait, answer the keychain&apos;s prompt, or unlock the secret store.</source>
         <translation>Warten Sie, beantworten Sie die Abfrage des Schlüsselbunds oder entsperren Sie den Secret-Speicher.</translation>
+    </message>
+    <message>
+        <source>Remove host</source>
+        <translation>Host entfernen</translation>
+    </message>
+    <message>
+        <source>Ho&amp;st</source>
+        <translation>H&amp;ost</translation>
     </message>
 </context>
 <context>
@@ -28492,10 +28473,6 @@ Nicht enthalten: %3.</translation>
         <translation>Nur wenn zu &amp;dieser Zeit ein Neustart aussteht</translation>
     </message>
     <message>
-        <source>Restart: %1</source>
-        <translation>Neustart: %1</translation>
-    </message>
-    <message>
         <source>&amp;Schedule restart</source>
         <translation>Neustart &amp;planen</translation>
     </message>
@@ -28527,16 +28504,16 @@ Nicht enthalten: %3.</translation>
         <source>Choose a rolling restart of all members, or confirm the order</source>
         <translation>Wählen Sie einen rollierenden Neustart aller Mitglieder oder bestätigen Sie die Reihenfolge</translation>
     </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestoreDialog</name>
     <message>
         <source>&amp;Restore</source>
         <translation>&amp;Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Point-in-time recovery: %1</source>
-        <translation>Point-in-Time-Recovery: %1</translation>
     </message>
     <message>
         <source>Restore o&amp;n</source>
@@ -28553,10 +28530,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Overwrite the current data &amp;in place</source>
         <translation>Aktuelle Daten an Ort und &amp;Stelle überschreiben</translation>
-    </message>
-    <message>
-        <source>The cluster loses all changes after the recovery target</source>
-        <translation>Der Cluster verliert alle Änderungen nach dem Wiederherstellungsziel</translation>
     </message>
     <message>
         <source>Restore a c&amp;opy beside the cluster</source>
@@ -28585,10 +28558,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>&amp;Target</source>
         <translation>&amp;Ziel</translation>
-    </message>
-    <message>
-        <source>Clients are disconnected while the restored data is put into service.</source>
-        <translation>Clients werden getrennt, während die wiederhergestellten Daten in Betrieb genommen werden.</translation>
     </message>
     <message>
         <source>Zoom out</source>
@@ -28627,14 +28596,6 @@ Nicht enthalten: %3.</translation>
         <translation>Ziel</translation>
     </message>
     <message>
-        <source>Downtime</source>
-        <translation>Ausfallzeit</translation>
-    </message>
-    <message>
-        <source>Data lost</source>
-        <translation>Datenverlust</translation>
-    </message>
-    <message>
         <source>Space needed</source>
         <translation>Platzbedarf</translation>
     </message>
@@ -28649,6 +28610,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>the temporary copy is then removed</source>
         <translation>die temporäre Kopie wird danach entfernt</translation>
+    </message>
+    <message>
+        <source>Point-in-time recovery</source>
+        <translation>Point-in-Time-Recovery</translation>
+    </message>
+    <message>
+        <source>The plan is based on these findings:</source>
+        <translation>Der Plan beruht auf diesen Feststellungen:</translation>
     </message>
 </context>
 <context>
@@ -28697,16 +28666,8 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::RestoreTestDialog</name>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>&amp;Test restore</source>
         <translation>Wiederherstellung &amp;testen</translation>
-    </message>
-    <message>
-        <source>Restore test: %1</source>
-        <translation>Wiederherstellungstest: %1</translation>
     </message>
     <message>
         <source>Test the newest backup of %1</source>
@@ -28725,16 +28686,8 @@ Nicht enthalten: %3.</translation>
         <translation>Repository %1: %2</translation>
     </message>
     <message>
-        <source>The test cannot start: %1</source>
-        <translation>Der Test kann nicht starten: %1</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
-    </message>
-    <message>
-        <source>Testing the backup of %1</source>
-        <translation>Backup von %1 wird getestet</translation>
+        <source>Restore test</source>
+        <translation>Wiederherstellungstest</translation>
     </message>
 </context>
 <context>
@@ -29080,18 +29033,165 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::RunLogs</name>
-    <message>
-        <source>Show logs</source>
-        <translation>Logs anzeigen</translation>
-    </message>
-    <message>
-        <source>Open run log</source>
-        <translation>Laufprotokoll öffnen</translation>
-    </message>
+    <name>howdah::ui::RunResult</name>
     <message>
         <source>The run log is incomplete: %1</source>
         <translation>Das Laufprotokoll ist unvollständig: %1</translation>
+    </message>
+    <message>
+        <source>The time limit was reached. No host was left partially changed</source>
+        <translation>Das Zeitlimit wurde erreicht. Auf keinem Host blieb eine Änderung unvollständig</translation>
+    </message>
+    <message>
+        <source>You stopped the run</source>
+        <translation>Sie haben den Lauf gestoppt</translation>
+    </message>
+    <message>
+        <source>Resume</source>
+        <translation>Fortsetzen</translation>
+    </message>
+    <message>
+        <source>%1 is running and verified</source>
+        <translation>%1 läuft und ist geprüft</translation>
+    </message>
+    <message>
+        <source>&amp;Open Monitor</source>
+        <translation>Mon&amp;itor öffnen</translation>
+    </message>
+    <message>
+        <source>Connect…</source>
+        <translation>Verbinden…</translation>
+    </message>
+    <message>
+        <source>Save recovery kit…</source>
+        <translation>Wiederherstellungspaket speichern…</translation>
+    </message>
+    <message>
+        <source>All steps succeeded, but verification is incomplete</source>
+        <translation>Alle Schritte waren erfolgreich, aber die Prüfung ist unvollständig</translation>
+    </message>
+    <message>
+        <source>Repeat verification</source>
+        <translation>Prüfung wiederholen</translation>
+    </message>
+    <message>
+        <source>Compares the hosts again and runs the remaining steps</source>
+        <translation>Vergleicht die Hosts erneut und führt die verbleibenden Schritte aus</translation>
+    </message>
+    <message>
+        <source>Save deployment report…</source>
+        <translation>Bereitstellungsbericht speichern…</translation>
+    </message>
+    <message>
+        <source>Save deployment report</source>
+        <translation>Bereitstellungsbericht speichern</translation>
+    </message>
+    <message>
+        <source>Text (*.txt)</source>
+        <translation>Text (*.txt)</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+    <message>
+        <source>Could not write %1: %2</source>
+        <translation>Konnte %1 nicht schreiben: %2</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RunView</name>
+    <message>
+        <source>Stopping the running steps cleanly</source>
+        <translation>Laufende Schritte werden geordnet gestoppt</translation>
+    </message>
+    <message>
+        <source>Verifying the result…</source>
+        <translation>Ergebnis wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Checking the current state of the cluster…</source>
+        <translation>Der aktuelle Zustand des Clusters wird geprüft…</translation>
+    </message>
+    <message>
+        <source>Continuing on the other hosts</source>
+        <translation>Wird auf den anderen Hosts fortgesetzt</translation>
+    </message>
+    <message>
+        <source>%1 of %2 steps done</source>
+        <translation>%1 von %2 Schritten erledigt</translation>
+    </message>
+    <message>
+        <source>All hosts match the project</source>
+        <translation>Alle Hosts entsprechen dem Projekt</translation>
+    </message>
+    <message>
+        <source>%1 failed</source>
+        <translation>%1 fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>%1 unreachable, retrying</source>
+        <translation>%1 nicht erreichbar, neuer Versuch läuft</translation>
+    </message>
+    <message>
+        <source>%1: all %2 steps done</source>
+        <translation>%1: alle %2 Schritte erledigt</translation>
+    </message>
+    <message>
+        <source>%1: %2 of %3 steps remaining</source>
+        <translation>%1: noch %2 von %3 Schritten</translation>
+    </message>
+    <message>
+        <source>“%1” will be interrupted and restarts when you resume</source>
+        <translation>„%1“ wird unterbrochen und beginnt beim Fortsetzen von vorn</translation>
+    </message>
+    <message>
+        <source>“%1” was interrupted and restarts when you resume</source>
+        <translation>„%1“ wurde unterbrochen und beginnt beim Fortsetzen von vorn</translation>
+    </message>
+    <message>
+        <source>Stop…</source>
+        <translation>Stoppen…</translation>
+    </message>
+    <message>
+        <source>Restore progress</source>
+        <translation>Fortschritt der Wiederherstellung</translation>
+    </message>
+    <message>
+        <source>Comparing the hosts again…</source>
+        <translation>Hosts werden erneut verglichen…</translation>
+    </message>
+    <message>
+        <source>started %1 · %2</source>
+        <translation>gestartet %1 · %2</translation>
+    </message>
+    <message>
+        <source>taking longer than previous runs</source>
+        <translation>dauert länger als frühere Läufe</translation>
+    </message>
+    <message>
+        <source>about %1 left</source>
+        <translation>noch etwa %1</translation>
+    </message>
+    <message>
+        <source>Stop this run?</source>
+        <translation>Diesen Lauf stoppen?</translation>
+    </message>
+    <message>
+        <source>Completed steps are not rolled back.</source>
+        <translation>Abgeschlossene Schritte werden nicht zurückgerollt.</translation>
+    </message>
+    <message>
+        <source>Steps that cannot be interrupted are finished first. What was already requested from the cluster continues there.</source>
+        <translation>Schritte, die nicht unterbrochen werden können, werden zuerst abgeschlossen. Was bereits beim Cluster angefordert wurde, läuft dort weiter.</translation>
+    </message>
+    <message>
+        <source>Keep running</source>
+        <translation>Weiterlaufen lassen</translation>
+    </message>
+    <message>
+        <source>Stop</source>
+        <translation>Anhalten</translation>
     </message>
 </context>
 <context>
@@ -29441,10 +29541,6 @@ Nicht enthalten: %2.</translation>
         <translation>Starte&amp;n</translation>
     </message>
     <message>
-        <source>Services: %1</source>
-        <translation>Dienste: %1</translation>
-    </message>
-    <message>
         <source>Ser&amp;vice</source>
         <translation>&amp;Dienst</translation>
     </message>
@@ -29455,6 +29551,14 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Start</source>
         <translation>&amp;Starten</translation>
+    </message>
+    <message>
+        <source>Services</source>
+        <translation>Dienste</translation>
+    </message>
+    <message>
+        <source>Starts or stops a service on %1.</source>
+        <translation>Startet oder stoppt einen Dienst auf %1.</translation>
     </message>
 </context>
 <context>
@@ -29792,14 +29896,6 @@ Nicht enthalten: %2.</translation>
         <translation>Name oder Host suchen</translation>
     </message>
     <message>
-        <source>Filter recent projects</source>
-        <translation>Letzte Projekte filtern</translation>
-    </message>
-    <message>
-        <source>Recent projects</source>
-        <translation>Letzte Projekte</translation>
-    </message>
-    <message>
         <source>No projects yet. You need three hosts for a first cluster, or you can use the local lab.</source>
         <translation>Noch keine Projekte. Für einen ersten Cluster benötigen Sie drei Hosts, oder Sie verwenden das lokale Labor.</translation>
     </message>
@@ -29851,6 +29947,18 @@ Nicht enthalten: %2.</translation>
         <source>Production cluster</source>
         <translation>Produktionscluster</translation>
     </message>
+    <message>
+        <source>O&amp;pen</source>
+        <translation>&amp;Öffnen</translation>
+    </message>
+    <message>
+        <source>All clusters</source>
+        <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>Filter the clusters</source>
+        <translation>Cluster filtern</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::StepBar</name>
@@ -29880,10 +29988,6 @@ Nicht enthalten: %2.</translation>
 <context>
     <name>howdah::ui::SwitchoverDialog</name>
     <message>
-        <source>Switchover: %1</source>
-        <translation>Switchover: %1</translation>
-    </message>
-    <message>
         <source>Switch over</source>
         <translation>Switchover ausführen</translation>
     </message>
@@ -29904,52 +30008,8 @@ Nicht enthalten: %2.</translation>
         <translation>&amp;Switchover auf %1</translation>
     </message>
     <message>
-        <source>Write downtime</source>
-        <translation>Ausfallzeit beim Schreiben</translation>
-    </message>
-    <message>
-        <source>about %1 to %2 s</source>
-        <translation>etwa %1 bis %2 s</translation>
-    </message>
-    <message>
-        <source>Data loss</source>
-        <translation>Datenverlust</translation>
-    </message>
-    <message>
-        <source>no data is lost: %1 stops only after %2 has received all WAL</source>
-        <translation>es gehen keine Daten verloren: %1 stoppt erst, wenn %2 das gesamte WAL empfangen hat</translation>
-    </message>
-    <message>
-        <source>the new leader</source>
-        <translation>der neue Leader</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>not configured</source>
-        <translation>nicht konfiguriert</translation>
-    </message>
-    <message>
-        <source>continue on the new timeline</source>
-        <translation>laufen auf der neuen Zeitleiste weiter</translation>
-    </message>
-    <message>
-        <source>Which member should become the leader?</source>
-        <translation>Welches Mitglied soll Leader werden?</translation>
-    </message>
-    <message>
         <source>The cluster has no leader.</source>
         <translation>Der Cluster hat keinen Leader.</translation>
-    </message>
-    <message>
-        <source>Current leader: %1</source>
-        <translation>Aktueller Leader: %1</translation>
-    </message>
-    <message>
-        <source>You can switch back once %1 is a replica again.</source>
-        <translation>Sie können zurückwechseln, sobald %1 wieder ein Replikat ist.</translation>
     </message>
     <message>
         <source>No member is eligible for promotion.</source>
@@ -29968,8 +30028,12 @@ Nicht enthalten: %2.</translation>
         <translation>Zeitpunkt des Switchovers</translation>
     </message>
     <message>
-        <source>unknown</source>
-        <translation>unbekannt</translation>
+        <source>Switchover</source>
+        <translation>Switchover</translation>
+    </message>
+    <message>
+        <source>%1 is the leader. Which member should become the leader?</source>
+        <translation>%1 ist der Leader. Welches Mitglied soll Leader werden?</translation>
     </message>
 </context>
 <context>
@@ -30029,6 +30093,129 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Before DROP or TRUNCATE</source>
         <translation>Vor DROP oder TRUNCATE</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::Task</name>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Back up now</source>
+        <translation>Backup jetzt erstellen</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Überprüfen</translation>
+    </message>
+    <message>
+        <source>Edit Patroni configuration</source>
+        <translation>Patroni-Konfiguration bearbeiten</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Kept copies</source>
+        <translation>Aufbewahrte Kopien</translation>
+    </message>
+    <message>
+        <source>Decommission cluster</source>
+        <translation>Cluster außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Failover</translation>
+    </message>
+    <message>
+        <source>Undo adoption</source>
+        <translation>Übernahme rückgängig machen</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Update project from the cluster</source>
+        <translation>Projekt aus dem Cluster aktualisieren</translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Reinitialize</source>
+        <translation>Neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Release slot</source>
+        <translation>Slot freigeben</translation>
+    </message>
+    <message>
+        <source>Remove host</source>
+        <translation>Host entfernen</translation>
+    </message>
+    <message>
+        <source>Renew certificates</source>
+        <translation>Zertifikate erneuern</translation>
+    </message>
+    <message>
+        <source>Rotate the CA</source>
+        <translation>CA wechseln</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>Rolling restart</source>
+        <translation>Rollierender Neustart</translation>
+    </message>
+    <message>
+        <source>Point-in-time recovery</source>
+        <translation>Point-in-Time-Recovery</translation>
+    </message>
+    <message>
+        <source>Resume failover</source>
+        <translation>Failover fortsetzen</translation>
+    </message>
+    <message>
+        <source>Rotate passwords</source>
+        <translation>Passwörter wechseln</translation>
+    </message>
+    <message>
+        <source>Start service</source>
+        <translation>Dienst starten</translation>
+    </message>
+    <message>
+        <source>Monitor</source>
+        <translation>Monitor</translation>
+    </message>
+    <message>
+        <source>Stop service</source>
+        <translation>Dienst stoppen</translation>
+    </message>
+    <message>
+        <source>Switchover</source>
+        <translation>Switchover</translation>
+    </message>
+    <message>
+        <source>Cancel switchover</source>
+        <translation>Switchover abbrechen</translation>
+    </message>
+    <message>
+        <source>Update packages</source>
+        <translation>Pakete aktualisieren</translation>
+    </message>
+    <message>
+        <source>Major upgrade</source>
+        <translation>Major-Upgrade</translation>
+    </message>
+    <message>
+        <source>“%1”</source>
+        <translation>„%1“</translation>
     </message>
 </context>
 <context>
@@ -30317,10 +30504,6 @@ Nicht enthalten: %2.</translation>
         <translation>Auch alle &amp;Systempakete aktualisieren (Host-Neustarts sind nicht erlaubt)</translation>
     </message>
     <message>
-        <source>Update %1</source>
-        <translation>%1 aktualisieren</translation>
-    </message>
-    <message>
         <source>&amp;Begin at</source>
         <translation>&amp;Beginn um</translation>
     </message>
@@ -30339,10 +30522,6 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>All hosts are running the latest packages</source>
         <translation>Auf allen Hosts laufen die neuesten Pakete</translation>
-    </message>
-    <message>
-        <source>Update order: %1</source>
-        <translation>Update-Reihenfolge: %1</translation>
     </message>
     <message>
         <source>From %1.</source>
@@ -30385,10 +30564,6 @@ Nicht enthalten: %2.</translation>
         <translation>Versionen</translation>
     </message>
     <message>
-        <source>If the leader must restart, a switchover runs first and interrupts writes for a few seconds.</source>
-        <translation>Muss der Leader neu starten, erfolgt zuvor ein Switchover, das Schreibzugriffe für einige Sekunden unterbricht.</translation>
-    </message>
-    <message>
         <source>interrupted</source>
         <translation>unterbrochen</translation>
     </message>
@@ -30396,52 +30571,28 @@ Nicht enthalten: %2.</translation>
         <source>Keep Howdah running and this computer awake.</source>
         <translation>Lassen Sie Howdah laufen und verhindern Sie, dass dieser Computer in den Ruhezustand wechselt.</translation>
     </message>
+    <message>
+        <source>Update packages</source>
+        <translation>Pakete aktualisieren</translation>
+    </message>
+    <message>
+        <source>Order</source>
+        <translation>Reihenfolge</translation>
+    </message>
+    <message>
+        <source>Time</source>
+        <translation>Zeitpunkt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::UpgradeDialog</name>
-    <message>
-        <source>Inspecting all hosts without making changes…</source>
-        <translation>Alle Hosts werden untersucht, ohne etwas zu ändern…</translation>
-    </message>
-    <message>
-        <source>Type the cluster name, %1, to confirm:</source>
-        <translation>Geben Sie zur Bestätigung den Cluster-Namen %1 ein:</translation>
-    </message>
     <message>
         <source>Upgrade</source>
         <translation>Upgrade</translation>
     </message>
     <message>
-        <source>Roll b&amp;ack…</source>
-        <translation>Zurückro&amp;llen…</translation>
-    </message>
-    <message>
-        <source>&amp;Back</source>
-        <translation>&amp;Zurück</translation>
-    </message>
-    <message>
-        <source>Chec&amp;k</source>
-        <translation>&amp;Prüfen</translation>
-    </message>
-    <message>
-        <source>&amp;Rehearse</source>
-        <translation>Generalpr&amp;obe</translation>
-    </message>
-    <message>
         <source>C&amp;ontinue</source>
         <translation>&amp;Fortfahren</translation>
-    </message>
-    <message>
-        <source>S&amp;top</source>
-        <translation>Anhal&amp;ten</translation>
-    </message>
-    <message>
-        <source>Major upgrade: %1</source>
-        <translation>Major-Upgrade: %1</translation>
-    </message>
-    <message>
-        <source>Close</source>
-        <translation>Schließen</translation>
     </message>
     <message>
         <source>&amp;Upgrade to:</source>
@@ -30456,35 +30607,72 @@ Nicht enthalten: %2.</translation>
         <translation>Version auf PostgreSQL %1 setzen</translation>
     </message>
     <message>
-        <source>Data loss</source>
-        <translation>Datenverlust</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::UpgradeReview</name>
-    <message>
-        <source>Check: installs the new version next to the running one, and looks for blockers. No downtime.</source>
-        <translation>Prüfung: installiert die neue Version neben der laufenden und sucht nach Hindernissen. Keine Ausfallzeit.</translation>
+        <source>Major upgrade</source>
+        <translation>Major-Upgrade</translation>
     </message>
     <message>
-        <source>Check: no blockers.</source>
-        <translation>Prüfung: keine Hindernisse.</translation>
+        <source>1. Chec&amp;k</source>
+        <translation>1. &amp;Prüfung</translation>
     </message>
     <message>
-        <source>Check: resolve the blockers below, and check again.</source>
-        <translation>Prüfung: Beseitigen Sie die unten aufgeführten Hindernisse und prüfen Sie erneut.</translation>
+        <source>Installs the new version next to the running one, and looks for blockers.</source>
+        <translation>Installiert die neue Version neben der laufenden und sucht nach Hindernissen.</translation>
     </message>
     <message>
-        <source>Rehearsal (recommended): upgrades a restored copy, and predicts the downtime. No downtime.</source>
-        <translation>Generalprobe (empfohlen): führt das Upgrade an einer wiederhergestellten Kopie aus und schätzt die Ausfallzeit. Keine Ausfallzeit.</translation>
+        <source>2. &amp;Rehearsal (recommended)</source>
+        <translation>2. Generalpr&amp;obe (empfohlen)</translation>
     </message>
     <message>
-        <source>Rehearsal of %1: about %2 of downtime.</source>
-        <translation>Generalprobe vom %1: etwa %2 Ausfallzeit.</translation>
+        <source>Upgrades a restored copy, and predicts the downtime.</source>
+        <translation>Führt das Upgrade auf einer wiederhergestellten Kopie aus und schätzt die Ausfallzeit.</translation>
     </message>
     <message>
-        <source>Upgrade: stops the cluster, runs pg_upgrade, and keeps the old data for a rollback.</source>
-        <translation>Upgrade: stoppt den Cluster, führt pg_upgrade aus und bewahrt die alten Daten zum Zurückrollen auf.</translation>
+        <source>3. U&amp;pgrade</source>
+        <translation>3. Up&amp;grade</translation>
+    </message>
+    <message>
+        <source>Stops the cluster, runs pg_upgrade, and keeps the old data for a rollback.</source>
+        <translation>Stoppt den Cluster, führt pg_upgrade aus und bewahrt die alten Daten zum Zurückrollen auf.</translation>
+    </message>
+    <message>
+        <source>Completes or reverts the run that was interrupted.</source>
+        <translation>Schließt den unterbrochenen Lauf ab oder macht ihn rückgängig.</translation>
+    </message>
+    <message>
+        <source>Rollb&amp;ack</source>
+        <translation>Zurückro&amp;llen</translation>
+    </message>
+    <message>
+        <source>Returns to the data from before the last upgrade.</source>
+        <translation>Kehrt zu den Daten vor dem letzten Upgrade zurück.</translation>
+    </message>
+    <message>
+        <source>Check</source>
+        <translation>Prüfen</translation>
+    </message>
+    <message>
+        <source>Rehearse</source>
+        <translation>Generalprobe starten</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Weiter</translation>
+    </message>
+    <message>
+        <source>Last check</source>
+        <translation>Letzte Prüfung</translation>
+    </message>
+    <message>
+        <source>No blockers</source>
+        <translation>Keine Hindernisse</translation>
+    </message>
+    <message>
+        <source>Resolve the blockers below, and check again</source>
+        <translation>Beseitigen Sie die unten aufgeführten Hindernisse und prüfen Sie erneut</translation>
+    </message>
+    <message>
+        <source>Blocker: %1</source>
+        <translation>Hindernis: %1</translation>
     </message>
 </context>
 <context>
@@ -30729,6 +30917,25 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>The time is in the past.</source>
         <translation>Der Zeitpunkt liegt in der Vergangenheit.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::WorkflowDialog</name>
+    <message>
+        <source>S&amp;how commands…</source>
+        <translation>Befehle anze&amp;igen…</translation>
+    </message>
+    <message>
+        <source>Check again</source>
+        <translation>Erneut prüfen</translation>
+    </message>
+    <message>
+        <source>There is nothing to do.</source>
+        <translation>Es ist nichts zu tun.</translation>
+    </message>
+    <message>
+        <source>Querying the hosts without making changes…</source>
+        <translation>Die Hosts werden abgefragt, ohne etwas zu ändern…</translation>
     </message>
 </context>
 </TS>

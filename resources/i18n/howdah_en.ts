@@ -270,6 +270,16 @@
     </message>
 </context>
 <context>
+    <name>howdah::ui::ChangesBar</name>
+    <message numerus="yes">
+        <source>%n change(s) not deployed: %1</source>
+        <translation>
+            <numerusform>%n change is not deployed: %1</numerusform>
+            <numerusform>%n changes are not deployed: %1</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ClusterPicture</name>
     <message numerus="yes">
         <source>tolerates %n failure(s)</source>

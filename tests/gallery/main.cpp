@@ -147,7 +147,8 @@ constexpr Part parts[] = {
     besideRail("network", test::networkScenes),   besideRail("alerting", test::alertingScenes),
     besideRail("review", test::reviewScenes),     besideRail("deploy", test::deployScenes),
     withoutRail("monitor", test::monitorScenes),  withoutRail("monitor", test::monitorDialogScenes),
-    withoutRail("monitor", test::scalingScenes),  besideRail("window", test::windowScenes),
+    withoutRail("monitor", test::scalingScenes),  withoutRail("monitor", test::maintenanceScenes),
+    besideRail("window", test::windowScenes),
 };
 
 void takeScenes(const QDir &folder, const Frame &frame, const Part &part, const QString &only)

@@ -1,41 +1,35 @@
 #pragma once
 
-#include <QObject>
+#include "ui/document/run.h"
+
 #include <QStringList>
 
 namespace howdah::ui {
 
-/// What is being asked of the cluster at this moment, by title.
+/// The window's runs on a live cluster, apart from its Deployment. They outlive the dialogs that start them.
 class Operations final : public QObject {
     Q_OBJECT
 
 public:
     using QObject::QObject;
 
-    [[nodiscard]] const QStringList &titles() const { return titles_; }
-    void add(const QString &title)
-    {
-        titles_ << title;
-        Q_EMIT changed();
-    }
-    void remove(const QString &title)
-    {
-        if (!titles_.removeOne(title))
-            return;
-        Q_EMIT changed();
-        if (titles_.isEmpty())
-            Q_EMIT ended();
-    }
+    /// Takes a run that has just been started. The oldest finished ones are dropped; their run logs remain.
+    void add(std::unique_ptr<Run> run);
+    [[nodiscard]] const std::vector<std::unique_ptr<Run>> &runs() const { return runs_; } ///< oldest first
+    /// Of those that are running.
+    [[nodiscard]] QStringList titles() const;
     /// Asks all of them to end at their next good place.
-    void requestStop() { Q_EMIT stopRequested(); }
+    void requestStop();
+    /// Not while one is running.
+    void clear();
 
 Q_SIGNALS:
     void changed();
-    void stopRequested();
-    void ended(); ///< nothing is under way any more
+    void ended();                             ///< nothing is under way any more
+    void showRequested(howdah::ui::Run *run); ///< the user has started it
 
 private:
-    QStringList titles_;
+    std::vector<std::unique_ptr<Run>> runs_;
 };
 
 } // namespace howdah::ui

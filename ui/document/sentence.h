@@ -1,10 +1,16 @@
 #pragma once
 
+#include "core/base/error.h"
 #include "core/project/project.h"
 
 namespace howdah::ui {
 
 /// Rules begin in small letters, as parts of a terminal's line; this one stands alone. Names of hosts stay as they are.
 [[nodiscard]] QString sentence(const Project &project, QString text);
+
+class InlineQuestion;
+
+/// Replaces the card's texts and buttons. Each task that the hint names gets a button.
+void showErrorIn(InlineQuestion &card, const Project &project, const Error &error);
 
 } // namespace howdah::ui

@@ -97,8 +97,17 @@ Workspace::~Workspace()
     check.requestStop();
     comparison.requestStop();
     deployment.requestStop();
+    operations.requestStop();
     monitor.stop();
     interaction->close();
+}
+
+void Workspace::recordInProject(const QString &title, const std::function<void(Project &)> &change)
+{
+    const Project before = document.project();
+    document.edit(title, {}, change);
+    if (document.project() != before)
+        Q_EMIT saveRequested();
 }
 
 bool Workspace::hasChangedHostsSince(const QDateTime &then) const
@@ -124,6 +133,7 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     comparison.clear();
     comparison.setOverwriteUpTo(0);
     deployment.clear();
+    operations.clear();
     monitor.clear();
     bucketTest_ = {};
     comparedSecrets_.clear();

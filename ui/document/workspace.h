@@ -60,6 +60,9 @@ public:
     /// Another project: everything that was known of the last one's hosts is forgotten, its secrets are closed. Not while work is under way.
     void reset(const Project &project, const QString &path, bool modified);
 
+    /// An edit for what a run has already changed in the cluster. The project is then saved, because an older file would undo the change.
+    void recordInProject(const QString &title, const std::function<void(Project &)> &change);
+
     [[nodiscard]] const Access &access() const { return access_; }
     /// The project's secrets, with those added that Howdah makes by itself and that were missing; what was made is stored.
     [[nodiscard]] Secrets completedSecrets();
@@ -92,6 +95,7 @@ public:
 
 Q_SIGNALS:
     void seenFaultChanged();
+    void saveRequested();
     void wasReset(); ///< it holds another project
 
 private:

@@ -10,9 +10,11 @@ void closeBehind(Background &work, QDialog &dialog)
         dialog.QDialog::reject();
         return;
     }
+    const bool deletesItself = dialog.testAttribute(Qt::WA_DeleteOnClose);
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.hide();
-    QObject::connect(&work, &Background::runningChanged, &dialog, &QObject::deleteLater);
+    dialog.QDialog::reject();
+    if (deletesItself)
+        QObject::connect(&work, &Background::runningChanged, &dialog, &QObject::deleteLater);
 }
 
 } // namespace howdah::ui

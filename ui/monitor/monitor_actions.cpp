@@ -44,12 +44,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     failover = make(QStringLiteral("flag"), tr("Failover…"), [this] { failOverTo({}); });
     drill = make(QStringLiteral("speedometer"), tr("Failover drill…"),
                  [this] { open(new DrillDialog(workspace_, window_)); });
-    upgrade = make(QStringLiteral("server-database"), tr("Major upgrade…"), [this] {
-        auto *dialog = new UpgradeDialog(workspace_, window_);
-        connect(dialog, &UpgradeDialog::versionChanged, this, &MonitorActions::versionChanged);
-        open(dialog);
-        dialog->inspect();
-    });
+    upgrade = make(QStringLiteral("server-database"), tr("Major upgrade…"), [this] { upgradeCluster(); });
     pause = make(QStringLiteral("media-playback-pause"), tr("&Pause…"), [this] {
         if (workspace_.monitor.status().paused)
             ask(Resume{});
@@ -59,13 +54,17 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     cancelSwitchover =
         make(QStringLiteral("window-close"), tr("&Cancel switchover…"), [this] { ask(CancelSwitchover{}); });
     releaseSlot = make(QStringLiteral("media-playback-start"), tr("Release slot…"), [this] { ask(ReleaseSlots{}); });
-    configure = make(QStringLiteral("document-edit"), tr("&Edit configuration…"), [this] {
-        auto *dialog = new ConfigDialog(workspace_, window_);
-        connect(
-            dialog, &OperationDialog::followUpRequested, this,
-            [this] { open(new RestartDialog(workspace_, {}, window_)); }, Qt::QueuedConnection);
-        open(dialog);
+    configure =
+        make(QStringLiteral("document-edit"), tr("&Edit Patroni configuration…"), [this] { editConfiguration(); });
+    parameters = make(QStringLiteral("configure"), tr("Parameters"), [this] {
+        if (workspace_.document.project().isForeign())
+            configure->trigger();
+        else
+            Q_EMIT parametersRequested();
     });
+    parameters->setToolTip(tr("Show and change the parameters of PostgreSQL"));
+    operations = make(QStringLiteral("view-list-details"), tr("Operations"), [this] { Q_EMIT operationsRequested(); });
+    operations->setToolTip(tr("Show running and past operations"));
     restart = make(QStringLiteral("system-reboot"), tr("&Restart…"), [this] {
         const Host *host = workspace_.monitor.project().findHost(member_);
         open(
@@ -83,9 +82,9 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         open(dialog);
     });
     recover = make(QStringLiteral("system-reboot"), tr("Reco&ver…"), [this] {
-        auto *dialog = new RecoveryDialog(workspace_, readOnly_, window_);
+        auto *dialog = new RecoveryDialog(workspace_, window_);
         open(dialog);
-        dialog->look();
+        dialog->replan();
     });
     addReplica = make(QStringLiteral("list-add"), tr("Add repl&ica…"), [this] { askForNewHost(false); });
     replaceHost = make(QStringLiteral("server-database"), tr("Replace h&ost…"), [this] { askForNewHost(true); });
@@ -115,7 +114,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
             dialog->choose(RestoreDialog::Choice::Extract);
     });
     keptCopies = make(QStringLiteral("document-open"), tr("&Kept copies…"), [this] {
-        auto *dialog = new KeptCopiesDialog(workspace_, readOnly_, window_);
+        auto *dialog = new KeptCopiesDialog(workspace_, window_);
         open(dialog);
         dialog->reload();
     });
@@ -132,10 +131,11 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         dialog->look();
     });
     charts = make(QStringLiteral("speedometer"), tr("C&harts"), [this] { Q_EMIT chartsRequested(); });
-    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs, report})
+    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs, report, parameters, operations})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
-    configure->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
+    parameters->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
+    operations->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_J));
     logs->setShortcut(QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_L));
 }
 
@@ -154,7 +154,7 @@ QList<QAction *> MonitorActions::fill(QToolBar *bar)
         return bar->addWidget(label);
     };
     QAction *cluster = group(mutedLabel(tr("Cluster")));
-    bar->addActions({switchover, cancelSwitchover, failover, pause, configure, addReplica});
+    bar->addActions({switchover, cancelSwitchover, failover, pause, parameters, addReplica});
     bar->addSeparator();
     memberTitle_ = mutedLabel(tr("Member"));
     group(memberTitle_);
@@ -162,6 +162,8 @@ QList<QAction *> MonitorActions::fill(QToolBar *bar)
     bar->addSeparator();
     QAction *backups = group(mutedLabel(tr("Backups")));
     bar->addAction(backUp);
+    bar->addSeparator();
+    bar->addAction(operations);
     return {cluster, backups};
 }
 
@@ -352,7 +354,9 @@ void MonitorActions::updateBackups()
 void MonitorActions::trigger(QAction *action, const QString &subject)
 {
     if (action == releaseSlot && action->isEnabled())
-        ask(ReleaseSlots{{subject}});
+        ask(ReleaseSlots{subject.isEmpty() ? QStringList() : QStringList{subject}});
+    else if (action == failover && !subject.isEmpty())
+        failOverTo(subject);
     else
         action->trigger();
 }
@@ -365,35 +369,62 @@ void MonitorActions::failOverTo(const QString &candidate)
 
 void MonitorActions::restoreTo(const QDateTime &moment)
 {
-    auto *dialog = new RestoreDialog(workspace_, readOnly_, moment.isValid() ? moment : tried_, window_);
+    auto *dialog = new RestoreDialog(workspace_, moment.isValid() ? moment : tried_, window_);
     connect(dialog, &RestoreDialog::looked, this, [this](const QDateTime &to) { tried_ = to; });
     open(dialog);
-    dialog->look();
+    dialog->replan();
 }
 
 void MonitorActions::ask(const Operation &operation)
 {
-    const QString text = std::holds_alternative<Resume>(operation)             ? tr("&Resume failover")
-                         : std::holds_alternative<ReleaseSlots>(operation)     ? tr("&Release")
-                         : std::holds_alternative<Reload>(operation)           ? tr("&Reload")
-                         : std::holds_alternative<CancelRestart>(operation)    ? tr("Cancel &restart")
-                         : std::holds_alternative<CancelSwitchover>(operation) ? tr("Cancel &switchover")
-                                                                               : tr("&Restart");
-    auto *dialog = new OperationDialog(workspace_, operation, text, window_);
-    dialog->setWindowTitle(workspace_.monitor.project().cluster);
-    open(dialog);
+    const QString text = std::holds_alternative<Resume>(operation)          ? tr("&Resume failover")
+                         : std::holds_alternative<ReleaseSlots>(operation)  ? tr("&Release")
+                         : std::holds_alternative<Reload>(operation)        ? tr("&Reload")
+                         : std::holds_alternative<CancelRestart>(operation) ? tr("Cancel &restart")
+                                                                            : tr("Cancel &switchover");
+    open(new OperationDialog(workspace_, operation, text, window_));
 }
 
 void MonitorActions::pauseFailover()
 {
     auto *dialog = new PauseDialog(workspace_, window_);
-    connect(dialog, &PauseDialog::paused, this, [this](bool resume) {
-        if (resume)
-            pauseKeeper_.resumeAfter(std::chrono::minutes(pauseMinutes));
-        else
-            pauseKeeper_.forget();
+    connect(dialog, &WorkflowDialog::started, this, [this, dialog](Run *run) {
+        connect(run, &Run::finished, this, [this, run, resumes = dialog->resumesLater()] {
+            if (!run->end().value_or(RunEnd()).hasSucceeded())
+                return;
+            if (resumes)
+                pauseKeeper_.resumeAfter(std::chrono::minutes(pauseMinutes));
+            else
+                pauseKeeper_.forget();
+        });
     });
     open(dialog);
+}
+
+void MonitorActions::upgradeCluster()
+{
+    auto *dialog = new UpgradeDialog(workspace_, window_);
+    connect(dialog, &WorkflowDialog::started, this, [this, dialog](Run *run) {
+        if (dialog->stage() < UpgradeDialog::Stage::Upgrade)
+            run->setFollowUp({tr("Continue the upgrade…"), [this] { upgrade->trigger(); }});
+    });
+    open(dialog);
+    dialog->replan();
+}
+
+void MonitorActions::editConfiguration()
+{
+    auto *dialog = new ConfigDialog(workspace_, window_);
+    connect(dialog, &WorkflowDialog::started, this, [this, dialog](Run *run) {
+        if (dialog->requiresRestart())
+            run->setFollowUp({tr("Rolling restart…"), [this] { restartAll(); }});
+    });
+    open(dialog);
+}
+
+void MonitorActions::restartAll()
+{
+    open(new RestartDialog(workspace_, {}, window_));
 }
 
 void MonitorActions::askForNewHost(bool replaces)
@@ -430,6 +461,8 @@ void MonitorActions::open(QDialog *dialog)
     if (dialog_)
         dialog_->close();
     dialog_ = dialog;
+    if (qobject_cast<OperationFrame *>(dialog) != nullptr)
+        OperationRun::stopWaitingInAll(workspace_);
     dialog->open();
 }
 

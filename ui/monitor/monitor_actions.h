@@ -27,8 +27,10 @@ public:
     QAction *upgrade;
     QAction *pause;            ///< or resume, by what the cluster is
     QAction *cancelSwitchover; ///< visible while one is scheduled
-    QAction *configure;
-    QAction *releaseSlot; ///< offered by its alert
+    QAction *parameters;       ///< the project's; Patroni's configuration for a cluster that Howdah does not deploy
+    QAction *configure;        ///< Patroni's configuration, as text
+    QAction *operations;       ///< the panel
+    QAction *releaseSlot;      ///< offered by its alert
     QAction *restart;
     QAction *reload;
     QAction *reinitialize;
@@ -65,6 +67,7 @@ public:
     [[nodiscard]] bool isAllowed(const QAction *action, const QString &host) const;
     /// For the alert with that subject.
     void trigger(QAction *action, const QString &subject);
+    void restartAll();
     void failOverTo(const QString &candidate);
     /// Invalid: to the moment that was tried last, else now.
     void restoreTo(const QDateTime &moment);
@@ -75,7 +78,8 @@ Q_SIGNALS:
     void replacementRequested(const QString &host,
                               const QString &successor); ///< its replacement has been added to the project
     void told(const QString &text); ///< what came of something that was not asked for at this moment
-    void versionChanged();          ///< by an upgrade or its rollback; the project should be saved
+    void parametersRequested();
+    void operationsRequested();
     void logsRequested(const QString &host);
     void filesRequested(const QString &host);
     void activityRequested();
@@ -94,6 +98,8 @@ private:
     void open(QDialog *dialog);
     void ask(const Operation &operation);
     void pauseFailover();
+    void upgradeCluster();
+    void editConfiguration();
     void askForNewHost(bool replaces);
     void openShell(QStringList (*commandFor)(const Project &, const Host &, const QString &knownHostsFile));
 

@@ -2,6 +2,8 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/alerts/alert_table.h"
+#include "core/project/availability/pooler.h"
+#include "ui/document/tasks.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/alerts/watch_panel.h"
@@ -11,8 +13,10 @@
 #include "ui/monitor/topology/etcd_strip.h"
 #include "ui/monitor/topology/members_model.h"
 #include "ui/monitor/topology/members_table.h"
+#include "ui/monitor/topology/topology_layout.h"
 #include "ui/monitor/topology/topology_view.h"
 #include "ui/monitor/view_switch.h"
+#include "ui/run/operations_panel.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/panes.h"
 #include "ui/widgets/text.h"
@@ -63,7 +67,8 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       model_(new MembersModel(this)),
       table_(new MembersTable(*model_)),
       inspector_(new Inspector),
-      tabs_(new MonitorTabs(workspace, splitter_, switch_))
+      tabs_(new MonitorTabs(workspace, splitter_, switch_)),
+      operations_(new OperationsPanel(workspace))
 {
     setAccessibleName(tr("Monitor"));
     layout()->setContentsMargins(0, 0, 0, 0);
@@ -98,6 +103,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     body()->setSpacing(0);
     body()->addWidget(banner_);
     body()->addWidget(tabs_, 1);
+    body()->addWidget(operations_);
     splitter_->setSizes({900, inspectorWidth});
     upright_->setSizes({600, eventsHeight});
     connectParts();
@@ -166,6 +172,13 @@ void MonitorPage::connectParts()
     connect(switch_, &ViewSwitch::chosen, this, [this](int view) { showView(static_cast<View>(view)); });
     connect(banner_, &MonitorBanner::resumeRequested, actions_->pause, &QAction::trigger);
     connect(banner_, &MonitorBanner::actionRequested, this, &MonitorPage::goOut);
+    connect(operations_, &OperationsPanel::shapeChanged, this, &MonitorPage::arrange);
+    const auto showRun = [this](Run *run) {
+        Q_EMIT tabRequested();
+        operations_->open(run);
+    };
+    connect(&workspace_.operations, &Operations::showRequested, this, showRun);
+    connect(actions_, &MonitorActions::operationsRequested, this, [showRun] { showRun(nullptr); });
     connect(inspector_, &Inspector::restartRequested, actions_->restart, &QAction::trigger);
     connect(inspector_, &Inspector::failoverRequested, actions_, &MonitorActions::failOverTo);
     connect(inspector_, &Inspector::logsRequested, this, &MonitorPage::showLogs);
@@ -256,7 +269,8 @@ void MonitorPage::resizeEvent(QResizeEvent *event)
 void MonitorPage::arrange()
 {
     makeRoom(*bar_, givingWay_, width());
-    const bool wide = width() >= roomForInspector;
+    placeOperations();
+    const bool wide = width() >= roomForInspector + (hasPooler(workspace_.monitor.project()) ? poolerColumnWidth : 0);
     switch_->setViewVisible(Details, !wide);
     if (wide && switch_->current() == Details)
         switch_->setCurrent(Graph);
@@ -286,6 +300,19 @@ void MonitorPage::arrange()
     views_->setCurrentWidget(shown);
 }
 
+/// The panel leaves most of the page to the topology. Its logs take the whole page if they would have fewer than twelve lines otherwise.
+void MonitorPage::placeOperations()
+{
+    const int room = std::max(0, height() - bar_->sizeHint().height() - banner_->sizeHint().height());
+    const bool showsLogs = operations_->showsLogs();
+    const bool takesAll = showsLogs && room < roomForEvents;
+    tabs_->setVisible(!takesAll);
+    tabs_->setSizePolicy(QSizePolicy::Preferred,
+                         operations_->isHidden() ? QSizePolicy::Preferred : QSizePolicy::Ignored);
+    operations_->setMaximumHeight(takesAll ? QWIDGETSIZE_MAX : room * (showsLogs ? 3 : 2) / 5);
+    body()->setStretchFactor(operations_, showsLogs ? 2 : 0);
+}
+
 /// A splitter does not reassign the space of a widget whose maximum size has changed.
 void MonitorPage::shareHeight()
 {
@@ -295,7 +322,7 @@ void MonitorPage::shareHeight()
 
 bool MonitorPage::isTall() const
 {
-    return height() >= roomForEvents;
+    return height() - (operations_->isHidden() ? 0 : std::min(height(), operations_->maximumHeight())) >= roomForEvents;
 }
 
 void MonitorPage::toggleEvents()
@@ -332,8 +359,12 @@ void MonitorPage::goOut(const Alert &alert)
 {
     if (!alert.host.isEmpty())
         select(alert.host);
-    if (definitionOf(alert.kind).action == AlertAction::Review
-        || (alert.kind == AlertKind::OperationInterrupted && wayOut(alert) == nullptr))
+    if (isResolvedByResume(alert, workspace_.monitor.status()))
+        actions_->pause->trigger();
+    else if (const std::optional<Task> task = taskFor(alert))
+        requestTask(*this, *task);
+    else if (definitionOf(alert.kind).action == AlertAction::Review
+             || (alert.kind == AlertKind::OperationInterrupted && wayOut(alert) == nullptr))
         Q_EMIT actions_->reviewRequested();
     else if (definitionOf(alert.kind).action == AlertAction::Activity)
         showTab(MonitorTabs::Activity);
@@ -392,6 +423,7 @@ void MonitorPage::refresh()
     watch_->show(picture_, monitor, now);
     if (!placed_ && !picture_.members.empty()) {
         placed_ = true;
+        arrange();
         if (picture_.members.size() > readableGraph)
             showView(Table);
     }

@@ -20,6 +20,7 @@ class MembersModel;
 class MembersTable;
 class MonitorActions;
 class MonitorBanner;
+class OperationsPanel;
 class TopologyView;
 class ViewSwitch;
 class WatchPanel;
@@ -41,6 +42,7 @@ public:
     [[nodiscard]] MonitorActions &actions() { return *actions_; }
     [[nodiscard]] const ClusterPicture &picture() const { return picture_; }
     [[nodiscard]] const QString &selected() const { return selected_; }
+    [[nodiscard]] OperationsPanel &operations() { return *operations_; }
     void select(const QString &host);
     void showTab(MonitorTabs::Tab tab);
     void showLogs(const QString &host);  ///< on the Logs tab; "" = of all hosts
@@ -67,6 +69,7 @@ private:
     QWidget *makeTable();
     void connectParts();
     void arrange();
+    void placeOperations();
     void shareHeight();
     void refresh();
     void closeWindowsOfOthers();
@@ -96,6 +99,7 @@ private:
     MembersTable *table_;
     Inspector *inspector_;
     MonitorTabs *tabs_;
+    OperationsPanel *operations_;
     QTimer tick_;
     State state_ = State::Waiting;
     QString stateText_;

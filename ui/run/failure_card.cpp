@@ -1,5 +1,6 @@
 #include "ui/run/failure_card.h"
 
+#include "ui/document/tasks.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -65,13 +66,14 @@ FailureCard::FailureCard(QWidget *parent)
       headline_(textLabel()),
       evidence_(new EvidenceLabel),
       source_(mutedLabel()),
-      openLog_(new QPushButton(tr("Show in &log"))),
+      openLog_(new QPushButton(tr("Show in log"))),
       fixWord_(boldLabel(tr("Fix:"))),
       fix_(textLabel()),
       position_(mutedLabel()),
       previous_(turnButton(QStringLiteral("go-previous"), tr("Previous failure"))),
       next_(turnButton(QStringLiteral("go-next"), tr("Next failure"))),
-      resume_(new QPushButton)
+      resume_(new QPushButton),
+      task_(new QPushButton)
 {
     headline_->setFont(boldFont());
     openLog_->setProperty("tone", QStringLiteral("flat"));
@@ -108,7 +110,7 @@ FailureCard::FailureCard(QWidget *parent)
     resume_->setToolTip(tr("Compares the hosts again and runs the remaining steps"));
     auto *buttons = new QVBoxLayout;
     buttons->setSpacing(6);
-    for (QPushButton *button : {resume_, others}) {
+    for (QPushButton *button : {resume_, task_, others}) {
         button->setMinimumWidth(180);
         buttons->addWidget(button);
     }
@@ -153,10 +155,9 @@ void FailureCard::setCanResume(bool can)
                             : tr("Wait for the other hosts to finish before you resume"));
 }
 
-void FailureCard::hideResume()
+void FailureCard::setResumeVisible(bool visible)
 {
-    resume_->setDefault(false);
-    resume_->hide();
+    resume_->setVisible(visible);
 }
 
 QString FailureCard::announcement() const
@@ -164,8 +165,8 @@ QString FailureCard::announcement() const
     if (failures_.empty())
         return {};
     const Failure &failure = failures_.front();
-    return failure.host.isEmpty() ? tr("Deployment stopped: %1").arg(failure.error.what)
-                                  : tr("Deployment stopped on %1: %2").arg(failure.host, failure.error.what);
+    return failure.host.isEmpty() ? tr("The run stopped: %1").arg(failure.error.what)
+                                  : tr("The run stopped on %1: %2").arg(failure.host, failure.error.what);
 }
 
 void FailureCard::show(qsizetype number)
@@ -190,7 +191,14 @@ void FailureCard::show(qsizetype number)
     openLog_->setVisible(!failure.step.isEmpty());
     fix_->setText(failure.error.hint.isEmpty()
                       ? tr("No known fix for this error. See the log for the host’s full output.")
-                      : withFieldLabels(failure.error.hint));
+                      : withFieldLabels(withTaskNames(failure.error.hint)));
+    const std::vector<Task> tasks = tasksIn(failure.error.hint);
+    task_->setVisible(!tasks.empty());
+    task_->disconnect(task_);
+    if (!tasks.empty()) {
+        task_->setText(tasks.front().title + u'…');
+        offerTask(*task_, tasks.front());
+    }
     fixWord_->setVisible(!failure.error.hint.isEmpty());
     // One way on: comparing again finds the fix made, or tries the step as it is.
     resume_->setText(!failure.error.hint.isEmpty() ? tr("Resume after the fi&x")

@@ -33,8 +33,8 @@ public:
     [[nodiscard]] const std::vector<Failure> &failures() const { return failures_; }
     /// False while the run still goes on elsewhere: then nothing can be resumed yet.
     void setCanResume(bool can);
-    void hideResume(); ///< for a run that cannot be resumed from here
-    /// "Deployment stopped on pg2: …", for an announcement.
+    void setResumeVisible(bool visible); ///< false for a run that cannot be resumed from here
+    /// "The run stopped on pg2: …", for an announcement.
     [[nodiscard]] QString announcement() const;
 
 Q_SIGNALS:
@@ -61,6 +61,7 @@ private:
     QToolButton *previous_;
     QToolButton *next_;
     QPushButton *resume_;
+    QPushButton *task_; ///< the first one that the fix names
 };
 
 } // namespace howdah::ui

@@ -219,6 +219,12 @@ int LogArea::gridColumns() const
     return (panes + rows - 1) / rows; // four panes as 2 + 2, not 3 + 1
 }
 
+int LogArea::comfortableHeight() const
+{
+    const int heads = 3 * (search_->sizeHint().height() + 6); // the bar, the tabs, and the head of the pane
+    return heads + (minimumRows + 2) * QFontMetrics(codeFont()).height();
+}
+
 void LogArea::setMode(Mode mode)
 {
     chosen_ = mode;

@@ -38,6 +38,8 @@ public:
     [[nodiscard]] Mode mode() const { return mode_; } ///< as shown
     [[nodiscard]] HostLog *log(const QString &host) const;
     [[nodiscard]] LogView *merged() const { return merged_; }
+    /// The height at which a pane shows twelve lines.
+    [[nodiscard]] int comfortableHeight() const;
     void showHost(const QString &host);
     /// Goes to the first line of a step, by the text that its start has.
     void showStep(const QString &host, const QString &startText);

@@ -46,6 +46,7 @@ ResultCard::ResultCard(QWidget *parent)
     : QFrame(parent), headline_(textLabel()), detail_(textLabel()), grid_(new QGridLayout), buttons_(new QHBoxLayout)
 {
     headline_->setFont(nameFont());
+    detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     grid_->setHorizontalSpacing(24);
     grid_->setVerticalSpacing(6);
     buttons_->setSpacing(8);

@@ -35,6 +35,11 @@ RunTimeline::RunTimeline(const Project &project, const Plan &plan) : plan_(plan)
     }
 }
 
+void RunTimeline::dropIdleLanes()
+{
+    std::erase_if(lanes_, [](const Lane &lane) { return lane.planned == 0; });
+}
+
 Lane *RunTimeline::find(const QString &host)
 {
     const auto found = std::find_if(lanes_.begin(), lanes_.end(), [&](const Lane &lane) { return lane.host == host; });

@@ -52,6 +52,8 @@ public:
     /// Lanes in the order of the window: database hosts as the project names them, then load balancers.
     RunTimeline(const Project &project, const Plan &plan);
 
+    /// For a run that leaves most hosts alone.
+    void dropIdleLanes();
     void apply(const RunEvent &event);
 
     [[nodiscard]] const std::vector<Lane> &lanes() const { return lanes_; }

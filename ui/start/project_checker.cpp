@@ -35,8 +35,9 @@ Found lookAt(const QString &path, const TransportFactory &connect, const QString
     const bool isRefused = std::any_of(found.failures.begin(), found.failures.end(), needsAPerson);
     const ClusterStatus status = clusterStatus(*project, found.facts);
     const std::vector<Alert> alerts = alertsOf({*project, status, found.facts, found.failures, now});
-    const auto change = [now, status, alerts, isRefused, facts = found.facts](RecentProject &entry) {
-        observe(entry, status, facts, now, alerts);
+    const auto change = [now, status, alerts, isRefused, checked = *project,
+                         facts = found.facts](RecentProject &entry) {
+        observe(entry, checked, status, facts, now, alerts);
         if (facts.isEmpty() && isRefused) {
             entry.state = State::NeedsYou;
             entry.stateText = ProjectChecker::tr("Open the project to log in");

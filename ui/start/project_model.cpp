@@ -2,11 +2,12 @@
 
 #include "core/project/file/project_file.h"
 #include "ui/start/seen_text.h"
-#include "ui/widgets/data_role.h"
+#include "ui/widgets/text.h"
 
 #include <QFileInfo>
 
 #include <algorithm>
+#include <limits>
 
 namespace howdah::ui {
 
@@ -31,27 +32,74 @@ QString leaderSeen(const RecentProject &entry)
     return found == members.end() ? QString() : found->name;
 }
 
-/// What the chips of a row say.
-QStringList marksInWords(const RecentProject &entry)
+struct Figure {
+    QString text;
+    double rank = 0; ///< the worst is the lowest
+    std::optional<State> state{};
+};
+
+Figure ageFigure(const QDateTime &time, const QString &never)
 {
-    QStringList words = entry.tags;
-    if (entry.isProduction)
-        words << ProjectModel::tr("Production");
-    if (const QString leader = leaderSeen(entry); !leader.isEmpty())
-        words << ProjectModel::tr("%1 is the leader").arg(leader);
-    return words;
+    return time.isValid() ? Figure{seenAgoText(time, QDateTime::currentDateTimeUtc()),
+                                   static_cast<double>(time.toSecsSinceEpoch())}
+                          : Figure{never, 0};
+}
+
+/// Absent if it is not known.
+std::optional<Figure> figureOf(const SeenCluster &seen, int column)
+{
+    std::optional<qint64> lag;
+    for (const SeenMember &member : seen.members)
+        lag = std::max(lag, member.lag);
+    if (column == ProjectModel::Lag && lag)
+        return Figure{sizeText(*lag), -static_cast<double>(*lag)};
+    if (column == ProjectModel::Disk && seen.diskPercent)
+        return Figure{ProjectModel::tr("%1%").arg(*seen.diskPercent), -static_cast<double>(*seen.diskPercent)};
+    if (column == ProjectModel::Backup)
+        return ageFigure(seen.backupEnded, ProjectModel::tr("none seen"));
+    if (column == ProjectModel::RestoreTest)
+        return seen.restoreTestFailed ? Figure{ProjectModel::tr("failed"), -1, State::Problem}
+                                      : ageFigure(seen.restoreTested, ProjectModel::tr("none seen"));
+    return std::nullopt;
+}
+
+QVariant figureData(const RecentProject &row, int column, int role)
+{
+    const Figure figure = (row.seen ? figureOf(*row.seen, column) : std::nullopt)
+                              .value_or(Figure{QStringLiteral("–"), std::numeric_limits<double>::max()});
+    switch (role) {
+    case Qt::DisplayRole: return figure.text;
+    case SortRole: return figure.rank;
+    case StateRole: return figure.state ? QVariant::fromValue(*figure.state) : QVariant();
+    case MutedRole: return !row.seen || row.whenWord != WhenWord::Seen; // the last check has not confirmed it
+    default: return {};
+    }
+}
+
+QVariant clusterData(const RecentProject &row, bool isMissing, int role)
+{
+    const QString name = row.name.isEmpty() ? QFileInfo(row.path).completeBaseName() : row.name;
+    QStringList marks = row.tags;
+    if (row.isProduction)
+        marks.prepend(ProjectModel::tr("Production"));
+    switch (role) {
+    case Qt::DisplayRole:
+    case SortRole: return name;
+    case StrongRole: return true;
+    case MutedRole: return isMissing;
+    case SubTextRole: return isMissing ? homePath(row.path) : (marks << row.software).join(QStringLiteral(" · "));
+    case Qt::ToolTipRole: return QStringLiteral("%1\n%2").arg(row.path, row.summary());
+    default: return {};
+    }
 }
 
 } // namespace
 
 ProjectModel::ProjectModel(RecentProjects &recent, QObject *parent)
-    : QAbstractListModel(parent), recent_(recent), rows_(recent.all())
+    : QAbstractTableModel(parent), recent_(recent), rows_(recent.all())
 {
     connect(&recent_, &RecentProjects::changed, this, &ProjectModel::follow);
-    connect(&minute_, &QTimer::timeout, this, [this] {
-        if (!rows_.empty())
-            Q_EMIT dataChanged(index(0), index(rowCount() - 1), {WhenRole, Qt::AccessibleTextRole});
-    });
+    connect(&minute_, &QTimer::timeout, this, [this] { changeRows(0, rowCount() - 1); });
     minute_.start(std::chrono::seconds(30));
     lookForFiles();
 }
@@ -70,7 +118,7 @@ QModelIndex ProjectModel::indexOf(const QString &path) const
 {
     const auto found =
         std::find_if(rows_.begin(), rows_.end(), [&](const RecentProject &row) { return row.path == path; });
-    return found == rows_.end() ? QModelIndex() : index(static_cast<int>(found - rows_.begin()));
+    return found == rows_.end() ? QModelIndex() : index(static_cast<int>(found - rows_.begin()), 0);
 }
 
 QVariant ProjectModel::data(const QModelIndex &index, int role) const
@@ -78,37 +126,55 @@ QVariant ProjectModel::data(const QModelIndex &index, int role) const
     const RecentProject *row = at(index);
     if (row == nullptr)
         return {};
-    const QString problem = fileProblem(row->path);
-    const bool missing = !problem.isEmpty();
-    const bool checking = checking_.contains(row->path);
-    const QString when = missing || checking ? QString() : whenText(*row, QDateTime::currentDateTimeUtc());
-    const QString reason = checking  ? tr("Checking…")
-                           : missing ? problem.section(QLatin1Char('\n'), 0, 0)
-                                     : row->stateText;
     switch (role) {
-    case Qt::DisplayRole: return row->name.isEmpty() ? QFileInfo(row->path).completeBaseName() : row->name;
-    case SubTextRole: return missing ? row->path : row->summary();
-    case StateRole: return QVariant::fromValue(checking ? State::Running : missing ? State::Unknown : row->state);
-    case ReasonRole: return reason;
-    case SortRole: return row->when;
     case PathRole: return row->path;
-    case WhenRole: return when;
     case TagsRole: return row->tags;
     case ProductionRole: return row->isProduction;
-    case LeaderRole: return leaderSeen(*row);
     case HostsRole: return row->hosts;
-    case MissingRole:
-    case MutedRole: return missing;
-    case Qt::ToolTipRole: return QStringLiteral("%1\n%2\n%3").arg(row->path, row->summary(), reason);
-    case Qt::AccessibleTextRole: {
-        QStringList parts{data(index, Qt::DisplayRole).toString(), reason};
-        if (!when.isEmpty())
-            parts << when;
-        parts << row->summary() << marksInWords(*row);
-        return parts.join(QStringLiteral(", "));
+    case MissingRole: return isMissing(row->path);
+    default: break;
     }
+    if (index.column() == Cluster)
+        return clusterData(*row, isMissing(row->path), role);
+    return index.column() == Health ? healthData(*row, role) : figureData(*row, index.column(), role);
+}
+
+QVariant ProjectModel::healthData(const RecentProject &row, int role) const
+{
+    const QString problem = fileProblem(row.path).section(u'\n', 0, 0);
+    const bool isChecking = checking_.contains(row.path);
+    const State state = problem.isEmpty() ? row.state : State::Unknown;
+    const QString text = isChecking ? tr("Checking…") : problem.isEmpty() ? row.stateText : problem;
+    QStringList details{whenText(row, QDateTime::currentDateTimeUtc())};
+    if (const QString leader = leaderSeen(row); !leader.isEmpty())
+        details << tr("%1 is the leader").arg(leader);
+    const QString detail = problem.isEmpty() ? details.join(QStringLiteral(" · ")) : tr("Double-click to locate it");
+    switch (role) {
+    case Qt::DisplayRole:
+    case Qt::ToolTipRole: return text;
+    case SubTextRole: return detail;
+    case Qt::AccessibleTextRole: return QStringLiteral("%1, %2").arg(text, detail);
+    case StateRole: return QVariant::fromValue(isChecking ? State::Running : state);
+    case SortRole: return static_cast<int>(state);
     default: return {};
     }
+}
+
+int ProjectModel::columnCount(const QModelIndex &parent) const
+{
+    return parent.isValid() ? 0 : ColumnCount;
+}
+
+QVariant ProjectModel::headerData(int section, Qt::Orientation orientation, int role) const
+{
+    const QStringList titles{tr("Cluster"), tr("Health"), tr("Lag"), tr("Disk"), tr("Last backup"), tr("Restore test")};
+    return orientation == Qt::Horizontal && role == Qt::DisplayRole ? titles.value(section) : QVariant();
+}
+
+void ProjectModel::changeRows(int first, int last)
+{
+    if (first <= last)
+        Q_EMIT dataChanged(index(first, 0), index(last, ColumnCount - 1));
 }
 
 void ProjectModel::setChecking(const QString &path, bool checking)
@@ -119,7 +185,7 @@ void ProjectModel::setChecking(const QString &path, bool checking)
     else
         checking_.remove(path);
     if (const QModelIndex row = indexOf(path); row.isValid())
-        Q_EMIT dataChanged(row, row);
+        changeRows(row.row(), row.row());
     if (before != isChecking())
         Q_EMIT checkingChanged(isChecking());
 }
@@ -147,8 +213,7 @@ void ProjectModel::lookForFiles()
         [this](const QMap<QString, QString> &problems) {
             if (problems != fileProblems_) {
                 fileProblems_ = problems;
-                if (!rows_.empty())
-                    Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+                changeRows(0, rowCount() - 1);
             }
             Q_EMIT filesLookedFor();
             if (std::exchange(lookAgain_, false))
@@ -163,8 +228,7 @@ void ProjectModel::follow()
     // The usual change is one row's state: selection and scroll position stay.
     if (std::equal(rows_.begin(), rows_.end(), next.begin(), next.end(), samePath)) {
         rows_ = next;
-        if (!rows_.empty())
-            Q_EMIT dataChanged(index(0), index(rowCount() - 1));
+        changeRows(0, rowCount() - 1);
     } else {
         beginResetModel();
         rows_ = next;

@@ -2,8 +2,9 @@
 
 #include "ui/document/background.h"
 #include "ui/document/files/recent_projects.h"
+#include "ui/widgets/data_role.h"
 
-#include <QAbstractListModel>
+#include <QAbstractTableModel>
 #include <QSet>
 #include <QSortFilterProxyModel>
 #include <QTimer>
@@ -13,23 +14,26 @@ namespace howdah::ui {
 /// Roles beside those of data_role.h.
 enum ProjectRole {
     PathRole = Qt::UserRole + 200,
-    WhenRole,       ///< QString: "seen 12 min ago"
     TagsRole,       ///< QStringList
     HostsRole,      ///< QStringList: names and addresses, for the filter
     MissingRole,    ///< bool: the file is not where it was
     ProductionRole, ///< bool
-    LeaderRole,     ///< QString: who led at the last look; "" = nobody, or that look saw nothing
 };
 
-/// The recent projects as rows. Whether their files are there is looked up in the background; the rows are shown at once.
-class ProjectModel final : public QAbstractListModel {
+/// The clusters of all projects that were opened on this computer, as they were last seen. Whether their files are there is looked up in the background; the rows are shown at once.
+class ProjectModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
+    enum Column { Cluster, Health, Lag, Disk, Backup, RestoreTest, ColumnCount };
+
     explicit ProjectModel(RecentProjects &recent, QObject *parent = nullptr);
 
     [[nodiscard]] int rowCount(const QModelIndex &parent = {}) const override;
+    [[nodiscard]] int columnCount(const QModelIndex &parent = {}) const override;
+    /// SortRole puts the worst first.
     [[nodiscard]] QVariant data(const QModelIndex &index, int role) const override;
+    [[nodiscard]] QVariant headerData(int section, Qt::Orientation orientation, int role) const override;
 
     [[nodiscard]] const RecentProject *at(const QModelIndex &index) const;
     [[nodiscard]] QModelIndex indexOf(const QString &path) const;
@@ -47,7 +51,9 @@ Q_SIGNALS:
 
 private:
     [[nodiscard]] QString fileProblem(const QString &path) const { return fileProblems_.value(path); }
+    [[nodiscard]] QVariant healthData(const RecentProject &row, int role) const;
     void follow();
+    void changeRows(int first, int last);
 
     RecentProjects &recent_;
     std::vector<RecentProject> rows_;
@@ -63,7 +69,7 @@ class ProjectFilter final : public QSortFilterProxyModel {
     Q_OBJECT
 
 public:
-    explicit ProjectFilter(QObject *parent = nullptr) : QSortFilterProxyModel(parent) {}
+    explicit ProjectFilter(QObject *parent = nullptr) : QSortFilterProxyModel(parent) { setSortRole(SortRole); }
 
     void setText(const QString &text);
 

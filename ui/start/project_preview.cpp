@@ -68,7 +68,6 @@ ProjectPreview::ProjectPreview(QWidget *parent)
       through_(new ElidedLabel),
       secretsLabel_(rowLabel(tr("Secrets"))),
       secrets_(new ElidedLabel({}, Qt::ElideRight)),
-      open_(new QPushButton(tr("O&pen"))),
       readOnly_(new QPushButton(tr("Open &read-only"))),
       more_(new QToolButton)
 {
@@ -118,22 +117,18 @@ ProjectPreview::ProjectPreview(QWidget *parent)
     files->addWidget(secrets_, 2, 1);
     body_->addWidget(fileRows_);
 
-    open_->setDefault(true);
-    open_->setMinimumWidth(92);
     more_->setIcon(icon(QStringLiteral("overflow-menu")));
     more_->setToolTip(tr("More"));
     more_->setAccessibleName(tr("More actions for this project"));
     more_->setFixedSize(30, 28);
     auto *buttons = new QHBoxLayout;
     buttons->setSpacing(8);
-    buttons->addWidget(open_);
     buttons->addWidget(readOnly_);
     buttons->addStretch(1);
     buttons->addWidget(more_);
     body_->insertLayout(1, buttons); // above everything whose height changes when a check finishes
 
     setAccessibleName(tr("Selected project"));
-    connect(open_, &QPushButton::clicked, this, &ProjectPreview::openRequested);
     connect(readOnly_, &QPushButton::clicked, this, &ProjectPreview::openReadOnlyRequested);
     connect(more_, &QToolButton::clicked, this,
             [this] { Q_EMIT menuRequested(more_->mapToGlobal(QPoint(0, more_->height()))); });
@@ -178,7 +173,6 @@ void ProjectPreview::setEntry(const RecentProject &entry, bool missing, const QD
     secrets_->setText(entry.secrets);
     secretsLabel_->setVisible(!entry.secrets.isEmpty());
     secrets_->setVisible(!entry.secrets.isEmpty());
-    open_->setEnabled(!missing);
     readOnly_->setEnabled(!missing);
 }
 

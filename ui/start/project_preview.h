@@ -27,7 +27,6 @@ public:
     void setEntry(const RecentProject &entry, bool missing, const QDateTime &now);
 
 Q_SIGNALS:
-    void openRequested();
     void openReadOnlyRequested();
     void menuRequested(const QPoint &globalPosition);
 
@@ -57,7 +56,6 @@ private:
     ElidedLabel *through_;
     QLabel *secretsLabel_;
     ElidedLabel *secrets_;
-    QPushButton *open_;
     QPushButton *readOnly_;
     QToolButton *more_;
 };

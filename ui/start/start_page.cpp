@@ -3,11 +3,11 @@
 #include "ui/start/command_link.h"
 #include "ui/start/fresh_switch.h"
 #include "ui/start/project_checker.h"
-#include "ui/start/project_delegate.h"
 #include "ui/start/project_preview.h"
 #include "ui/start/start_actions.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/panes.h"
 #include "ui/widgets/text.h"
 
@@ -16,12 +16,13 @@
 #include <QClipboard>
 #include <QDragEnterEvent>
 #include <QFileInfo>
+#include <QHeaderView>
 #include <QKeyEvent>
 #include <QLineEdit>
-#include <QListView>
 #include <QMenu>
 #include <QMimeData>
 #include <QPushButton>
+#include <QTableView>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -29,7 +30,7 @@ namespace howdah::ui {
 namespace {
 
 constexpr int previewWidth = 356;
-constexpr int narrow = 1180;
+constexpr int narrow = 1600;
 constexpr auto undoTime = std::chrono::seconds(10);
 
 QString standingNote(bool isKeptFresh)
@@ -76,13 +77,14 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
       field_(new QLineEdit),
       check_(new QPushButton),
       fresh_(new FreshSwitch),
-      list_(new QListView),
+      list_(new QTableView),
       empty_(makeEmpty()),
       nothingFound_(textLabel()),
       preview_(new ProjectPreview),
       previewColumn_(new QWidget),
       note_(mutedLabel()),
-      undo_(new QPushButton(tr("Un&do")))
+      undo_(new QPushButton(tr("Un&do"))),
+      open_(new QPushButton(tr("O&pen")))
 {
     filter_->setSourceModel(model_);
     setAcceptDrops(true);
@@ -109,26 +111,45 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
     });
     connectList();
     setTabOrder(field_, check_);
-    setTabOrder(check_, list_);
+    setTabOrder(check_, open_);
+    setTabOrder(open_, list_);
     setTabOrder(list_, preview_);
     if (filter_->rowCount() > 0)
         list_->setCurrentIndex(filter_->index(0, 0));
     follow();
 }
 
+void StartPage::setUpTable()
+{
+    list_->setModel(filter_);
+    list_->setItemDelegate(new CellDelegate(list_));
+    list_->setAccessibleName(tr("All clusters"));
+    list_->setSelectionBehavior(QAbstractItemView::SelectRows);
+    list_->setSelectionMode(QAbstractItemView::SingleSelection);
+    list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+    list_->setShowGrid(false);
+    list_->setTabKeyNavigation(false);
+    list_->verticalHeader()->hide();
+    list_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    QHeaderView *header = list_->horizontalHeader();
+    header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
+    header->setHighlightSections(false);
+    header->setSectionResizeMode(QHeaderView::ResizeToContents);
+    header->setSectionResizeMode(ProjectModel::Cluster, QHeaderView::Stretch);
+    header->setSectionResizeMode(ProjectModel::Health, QHeaderView::Stretch);
+    header->setSortIndicator(-1, Qt::AscendingOrder); // at first, the project that was opened last is on top
+    header->setSortIndicatorClearable(true);
+    list_->setSortingEnabled(true);
+}
+
 QWidget *StartPage::makeList()
 {
     field_->setPlaceholderText(tr("Filter by name or host"));
-    field_->setAccessibleName(tr("Filter recent projects"));
+    field_->setAccessibleName(tr("Filter the clusters"));
     field_->addAction(icon(QStringLiteral("view-filter")), QLineEdit::LeadingPosition);
     field_->setClearButtonEnabled(true);
     field_->setMinimumWidth(190);
-    list_->setModel(filter_);
-    list_->setItemDelegate(new ProjectDelegate(list_));
-    list_->setAccessibleName(tr("Recent projects"));
-    list_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-    list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-    list_->setMouseTracking(true);
+    setUpTable();
     list_->setContextMenuPolicy(Qt::CustomContextMenu);
     list_->installEventFilter(this);
     field_->installEventFilter(this);
@@ -139,9 +160,10 @@ QWidget *StartPage::makeList()
 
     auto *head = new QHBoxLayout;
     head->setSpacing(8);
-    head->addWidget(titleLabel(tr("Recent projects")), 1);
+    head->addWidget(titleLabel(tr("All clusters")), 1);
     head->addWidget(field_);
     head->addWidget(check_);
+    head->addWidget(open_);
     auto *foot = new QHBoxLayout;
     foot->addWidget(note_, 1);
     foot->addWidget(undo_);
@@ -207,22 +229,15 @@ void StartPage::connectList()
     connect(fresh_, &FreshSwitch::due, this, &StartPage::refreshRequested);
     connect(fresh_, &FreshSwitch::toggled, this, &StartPage::follow);
     connect(undo_, &QPushButton::clicked, this, &StartPage::undoRemove);
-    connect(list_, &QListView::activated, this, &StartPage::open);
-    connect(list_, &QListView::customContextMenuRequested, this,
+    connect(list_, &QTableView::activated, this, &StartPage::open);
+    connect(list_, &QTableView::customContextMenuRequested, this,
             [this](const QPoint &point) { showMenu(list_->viewport()->mapToGlobal(point)); });
     connect(list_->selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex &current) {
         if (current.isValid())
             chosenPath_ = current.data(PathRole).toString();
         showPreview();
     });
-    const auto *delegate = qobject_cast<ProjectDelegate *>(list_->itemDelegate());
-    connect(delegate, &ProjectDelegate::locateRequested, this,
-            [this](const QModelIndex &index) { Q_EMIT locateRequested(index.data(PathRole).toString()); });
-    connect(
-        delegate, &ProjectDelegate::removeRequested, this,
-        [this](const QModelIndex &index) { remove(index.data(PathRole).toString()); }, Qt::QueuedConnection);
-
-    connect(preview_, &ProjectPreview::openRequested, this, [this] { Q_EMIT openRequested(chosen()); });
+    connect(open_, &QPushButton::clicked, this, [this] { open(list_->currentIndex()); });
     connect(preview_, &ProjectPreview::openReadOnlyRequested, this, [this] { Q_EMIT openReadOnlyRequested(chosen()); });
     connect(preview_, &ProjectPreview::menuRequested, this, &StartPage::showMenu);
     connect(model_, &ProjectModel::checkingChanged, this, &StartPage::follow);
@@ -242,6 +257,12 @@ void StartPage::setLabVisible(bool visible)
 {
     actions_->setLabVisible(visible);
     empty_->findChild<QPushButton *>(QStringLiteral("emptyTry"))->setVisible(visible);
+}
+
+void StartPage::setTableOnly(bool isTableOnly)
+{
+    actions_->setVisible(!isTableOnly);
+    setAcceptDrops(!isTableOnly);
 }
 
 QString StartPage::chosen() const
@@ -328,6 +349,7 @@ void StartPage::follow()
     empty_->setVisible(!any);
     field_->setEnabled(any);
     check_->setEnabled(any);
+    open_->setEnabled(found);
     check_->setText(model_->isChecking() ? tr("Stop checking") : tr("Check &all now"));
     check_->setIcon(
         icon(model_->isChecking() ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));

@@ -7,8 +7,8 @@
 
 class QLabel;
 class QLineEdit;
-class QListView;
 class QPushButton;
+class QTableView;
 class QVBoxLayout;
 
 namespace howdah::ui {
@@ -29,6 +29,8 @@ public:
     /// A card above the list: a copy that a crash has left.
     void addNotice(QWidget *card);
     void setLabVisible(bool visible);
+    /// Only the table, for a window that has a project: its File menu creates others.
+    void setTableOnly(bool isTableOnly);
 
 Q_SIGNALS:
     void newRequested();
@@ -54,6 +56,7 @@ protected:
     void dropEvent(QDropEvent *event) override;
 
 private:
+    void setUpTable();
     [[nodiscard]] QWidget *makeList();
     [[nodiscard]] QWidget *makeEmpty() const;
     void connectList();
@@ -76,13 +79,14 @@ private:
     QLineEdit *field_;
     QPushButton *check_;
     FreshSwitch *fresh_;
-    QListView *list_;
+    QTableView *list_;
     QWidget *empty_;
     QLabel *nothingFound_;
     ProjectPreview *preview_;
     QWidget *previewColumn_;
     QLabel *note_;
     QPushButton *undo_;
+    QPushButton *open_;
     QTimer undoTime_;
     std::optional<std::pair<RecentProject, int>> removed_;
     QString chosenPath_;

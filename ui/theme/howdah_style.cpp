@@ -42,6 +42,15 @@ QString toneOf(const QWidget *widget)
     return widget == nullptr ? QString() : widget->property("tone").toString();
 }
 
+/// The main action of a window is filled: the default button, or one that Enter must not press.
+bool isFilled(const QStyleOptionButton *button, const QWidget *widget)
+{
+    const QString tone = toneOf(widget);
+    return button != nullptr && (button->state & QStyle::State_Enabled) != 0
+           && ((button->features & QStyleOptionButton::DefaultButton) != 0 || tone == u"primary"
+               || tone == u"destructive");
+}
+
 void drawButton(const QStyleOption *option, QPainter *painter, const QWidget *widget)
 {
     const Tokens &tokens = tokensOf(option->palette);
@@ -49,14 +58,14 @@ void drawButton(const QStyleOption *option, QPainter *painter, const QWidget *wi
     const bool enabled = (option->state & QStyle::State_Enabled) != 0;
     const bool hover = enabled && (option->state & QStyle::State_MouseOver) != 0;
     const bool down = (option->state & (QStyle::State_Sunken | QStyle::State_On)) != 0;
-    const bool primary = enabled && button != nullptr && (button->features & QStyleOptionButton::DefaultButton) != 0;
+    const bool primary = isFilled(button, widget);
     const QString tone = toneOf(widget);
 
     QColor fill = tokens.button;
     QColor line = tokens.buttonLine;
     if (primary) {
-        fill = tokens.accent.text;
-        line = tokens.accent.text;
+        fill = tone == u"destructive" ? tokens.problem.text : tokens.accent.text;
+        line = fill;
     } else if (tone == QLatin1String("danger") && enabled) {
         line = tokens.problem.line;
     } else if (tone == QLatin1String("flat")) {
@@ -209,7 +218,7 @@ void HowdahStyle::drawControl(ControlElement element, const QStyleOption *option
             QStyleOptionButton copy = *button;
             const Tokens &tokens = tokensOf(option->palette);
             const bool enabled = (option->state & State_Enabled) != 0;
-            if (enabled && (button->features & QStyleOptionButton::DefaultButton) != 0) {
+            if (isFilled(button, widget)) {
                 copy.palette.setColor(QPalette::ButtonText, tokens.onAccent);
                 if (const QIcon onAccent = iconOnAccent(copy.icon.name()); !onAccent.isNull())
                     copy.icon = onAccent;

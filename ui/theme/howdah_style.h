@@ -9,7 +9,8 @@ namespace howdah::ui {
 /// Labels show their text as it is, those of tooltips and message boxes too: a host's name, an error or a disk's label is no markup. What is
 /// to be formatted says so with setTextFormat().
 ///
-/// Dynamic properties that it understands, on a QPushButton: "tone" = "danger" (red outline) or "flat" (no frame until hovered).
+/// Dynamic properties that it understands, on a QPushButton: "tone" = "danger" (red outline), "flat" (no frame until hovered),
+/// "primary" (filled, as a default button) or "destructive" (filled red).
 class HowdahStyle final : public QProxyStyle {
     Q_OBJECT
 

@@ -92,6 +92,13 @@ void InlineQuestion::clearButtons()
     }
 }
 
+void InlineQuestion::setButtonsInRow()
+{
+    buttons_->setDirection(QBoxLayout::LeftToRight);
+    layout()->setContentsMargins(44, 7, 12, 7);
+    texts_->setContentsMargins(0, 5, 0, 0);
+}
+
 void InlineQuestion::paintEvent(QPaintEvent *)
 {
     const Tokens &tokens = tokensOf(palette());

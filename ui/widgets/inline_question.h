@@ -26,6 +26,8 @@ public:
     /// Below the detail: a fingerprint with a button beside it, a field.
     void addContent(QWidget *widget);
     void clearButtons();
+    /// Puts the buttons side by side, for a banner that must stay low.
+    void setButtonsInRow();
 
 protected:
     void paintEvent(QPaintEvent *event) override;

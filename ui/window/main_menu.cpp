@@ -1,6 +1,5 @@
 #include "ui/window/main_menu.h"
 
-#include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/theme/icons.h"
 #include "ui/window/help/context_help.h"
@@ -9,9 +8,6 @@
 
 #include <QMenuBar>
 #include <QUndoStack>
-
-#include <algorithm>
-#include <span>
 
 namespace howdah::ui {
 
@@ -36,7 +32,7 @@ void addTargets(QList<QAction *> entries, std::vector<Target> &found)
             found.push_back({action->text().remove(QLatin1Char('&')),
                              action->shortcut().toString(QKeySequence::NativeText), [action] { action->trigger(); },
                              action->property(keywordsProperty).toString()});
-        else if (action->menu()->objectName() != u"recent") // the window adds all projects
+        else
             entries = action->menu()->actions() + entries;
     }
 }
@@ -59,16 +55,6 @@ void MainMenu::setHasProject(bool hasProject)
         action->setEnabled(hasProject);
 }
 
-void MainMenu::setRecent(const RecentProjects &recent)
-{
-    constexpr std::size_t shown = 10;
-    file_.recent->clear();
-    for (const RecentProject &project : std::span(recent.all()).first(std::min(shown, recent.all().size())))
-        connect(file_.recent->addAction(project.name), &QAction::triggered, this,
-                [this, path = project.path] { Q_EMIT projectChosen(path); });
-    file_.recent->setEnabled(!recent.all().empty());
-}
-
 std::vector<Target> MainMenu::targets() const
 {
     std::vector<Target> found;
@@ -89,18 +75,18 @@ void MainMenu::fillFile(QMenu &menu)
 {
     file_.create = add(menu, "document-new", tr("&New cluster"), QKeySequence::New);
     file_.open = add(menu, "document-open", tr("&Open…"), QKeySequence::Open);
-    file_.recent = menu.addMenu(tr("Open &recent"));
-    file_.recent->setObjectName(QStringLiteral("recent"));
     menu.addSeparator();
     file_.save = add(menu, "document-save", tr("&Save"), QKeySequence::Save);
     file_.saveAs = add(menu, "document-save", tr("Save &as…"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
     file_.saveKit = add(menu, "lock", tr("Save recovery &kit…"));
     menu.addSeparator();
+    file_.pull = withKeywords(add(menu, "view-refresh", tr("&Update project from the cluster")),
+                              tr("pull or merge changes and secrets"));
     file_.import = add(menu, "document-import", tr("&Import an inventory or patroni.yml…"));
     menu.addSeparator();
     file_.closeProject = add(menu, "window-close", tr("&Close project"), QKeySequence(Qt::CTRL | Qt::Key_W));
     file_.quit = add(menu, "application-exit", tr("&Quit"), QKeySequence(Qt::CTRL | Qt::Key_Q));
-    ofProject_ << file_.save << file_.saveAs << file_.saveKit << file_.closeProject;
+    ofProject_ << file_.save << file_.saveAs << file_.saveKit << file_.pull << file_.closeProject;
 }
 
 void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
@@ -139,12 +125,13 @@ void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
     ofProject_ << clusters << setUp << monitor << backups;
     menu.addSeparator();
     menu.addActions({withKeywords(actions.charts, tr("graphs, metrics, history, performance")),
-                     withKeywords(actions.allLogs, tr("journal, errors, messages"))});
+                     withKeywords(actions.allLogs, tr("journal, errors, messages")),
+                     withKeywords(actions.operations, tr("runs, progress, history, run log"))});
     QMenu *steps = menu.addMenu(tr("Set up s&tep"));
     for (const Step step : allSteps) {
         QAction *action = steps->addAction(icon(iconName(step)), title(step));
         if (step == Step::Review)
-            withKeywords(action, tr("plan, apply or deploy changes, pull or merge the project from the cluster"));
+            withKeywords(action, tr("plan, apply or deploy changes"));
         action->setShortcut(QKeySequence(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(step))));
         connect(action, &QAction::triggered, this, [this, step] { Q_EMIT stepChosen(step); });
         ofProject_ << action;
@@ -184,7 +171,8 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document, con
     QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority,
                                tr("TLS, SSL, certificate authority"));
     menu.addSeparator();
-    menu.addAction(actions.report);
+    menu.addActions(
+        {withKeywords(actions.configure, tr("edit-config, YAML, ttl, dynamic configuration")), actions.report});
     fillAlerting(menu, document);
     menu.addSeparator();
     QAction *giveBack = offer("edit-undo", tr("Undo adoption of existin&g servers…"), Maintenance::GiveBack);
@@ -229,7 +217,7 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
                          withKeywords(actions.drill, tr("test high availability"))});
     cluster->addSeparator();
     cluster->addActions({withKeywords(actions.pause, tr("maintenance mode, automatic failover")),
-                         withKeywords(actions.configure, tr("change parameters, settings, postgresql.conf, Patroni")),
+                         withKeywords(actions.parameters, tr("change settings, configuration, postgresql.conf")),
                          actions.drift,
                          withKeywords(actions.recover, tr("repair, start the cluster, power failure, quorum"))});
     cluster->addSeparator();

@@ -16,17 +16,16 @@ namespace howdah::ui {
 
 class ContextHelp;
 class MonitorActions;
-class RecentProjects;
 struct Target;
 
 /// The entries of the File menu; what they do is the window's.
 struct FileActions {
     QAction *create = nullptr;
     QAction *open = nullptr;
-    QMenu *recent = nullptr;
     QAction *save = nullptr;
     QAction *saveAs = nullptr;
     QAction *saveKit = nullptr;
+    QAction *pull = nullptr;
     QAction *import = nullptr;
     QAction *closeProject = nullptr;
     QAction *quit = nullptr;
@@ -42,7 +41,6 @@ public:
     [[nodiscard]] const FileActions &file() const { return file_; }
     /// Entries that make sense with a project alone are off without one.
     void setHasProject(bool hasProject);
-    void setRecent(const RecentProjects &recent); ///< the last ten
     /// The page of the manual for F1 when no focused widget has a topic of its own (context_help.h).
     void setHelpPage(std::function<QString()> page) { helpPage_ = std::move(page); }
     /// Every entry that can be chosen now, and every page of the manual.
@@ -50,7 +48,6 @@ public:
 
 Q_SIGNALS:
     void told(const QString &text); ///< what an entry has done
-    void projectChosen(const QString &path);
     void setUpChosen();
     void clustersChosen();
     void stepChosen(howdah::ui::Step step);

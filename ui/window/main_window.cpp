@@ -11,6 +11,7 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/panes.h"
 #include "ui/widgets/screen_room.h"
+#include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/leave_flow.h"
 #include "ui/window/kit/kit_flow.h"
@@ -55,8 +56,9 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
       locator_(new Locator([this] { return targets(); })),
       modeBar_(new ModeBar(locator_)),
       questions_(new QuestionStack(workspace_->interaction)),
+      changes_(new ChangesBar(*workspace_)),
       stack_(new QStackedWidget),
-      status_(std::make_unique<StatusLine>(*statusBar())),
+      status_(std::make_unique<StatusLine>(*statusBar(), monitor_->actions().operations)),
       notifier_(new Notifier(this)),
       keeper_(new RecentKeeper(*workspace_, recent, this)),
       production_(new ProductionMark(this))
@@ -83,12 +85,14 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     setCentralWidget(central);
     notices_->addCard(new VaultCard(workspace_->vault));
     notices_->addCard(questions_);
+    notices_->addCard(changes_);
     markPane(modeBar_);
     markPane(notices_);
 
     connectMenu();
     makeStart();
     makeSetup();
+    connectRuns();
     connectWork();
     if (!restoreGeometry(QSettings().value(QLatin1String(geometryKey)).toByteArray()))
         resize(QSize(1440, 900).boundedTo(screenRoom(*this)));
@@ -116,6 +120,18 @@ void MainWindow::openProject(const QString &path)
         files_->open(path);
 }
 
+void MainWindow::switchTo(const QString &path, bool readOnly)
+{
+    if (!hasProject())
+        files_->open(path, readOnly);
+    else if (path == workspace_->document.path() && !readOnly)
+        modeBar_->setMode(workspace_->hasServed() ? monitorMode : setUpMode);
+    else if (workspace_->deployment.isRunning() || !workspace_->operations.titles().isEmpty())
+        Q_EMIT windowWanted(path); // the run keeps its window
+    else
+        leave_->leaveProject([this, path, readOnly] { files_->open(path, readOnly); });
+}
+
 void MainWindow::begin(const Project &project)
 {
     files_->begin(project, false);
@@ -137,6 +153,13 @@ void MainWindow::showMonitor()
     modeBar_->setMode(monitorMode);
 }
 
+void MainWindow::showClusters()
+{
+    start_->setTableOnly(hasProject());
+    stack_->setCurrentWidget(start_);
+    placeNotices();
+}
+
 void MainWindow::showMode(int mode)
 {
     if (!hasProject_)
@@ -151,7 +174,7 @@ void MainWindow::showMode(int mode)
         stack_->setCurrentWidget(setup_);
         updateTitles();
     }
-    placeQuestions();
+    placeNotices();
 }
 
 void MainWindow::setReadOnly(bool readOnly)
@@ -163,21 +186,22 @@ void MainWindow::setReadOnly(bool readOnly)
     flow_->setReadOnly(readOnly);
 }
 
-void MainWindow::placeQuestions()
+void MainWindow::placeNotices()
 {
     // The Hosts page shows them beside the host that they are about; the start page's dialogs show their own.
     const bool hostsPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Hosts;
     questions_->setOn(hasProject() && !hostsPage);
+    const bool showsChanges = stack_->currentWidget() == setup_ && setup_->step() >= Step::Review;
+    changes_->setWanted(!showsChanges && stack_->currentWidget() != start_);
 }
 
 void MainWindow::showStart()
 {
     hasProject_ = false;
     monitor_->stop();
-    stack_->setCurrentWidget(start_);
+    showClusters();
     modeBar_->hide();
     menu_->setHasProject(false);
-    placeQuestions();
     setWindowTitle(tr("Howdah"));
     markProduction();
     status_->say(State::Off, {});
@@ -186,6 +210,7 @@ void MainWindow::showStart()
 void MainWindow::showProject()
 {
     hasProject_ = true;
+    monitor_->stop(); // of the project before
     stack_->setCurrentWidget(setup_);
     modeBar_->setMode(setUpMode);
     modeBar_->show();
@@ -193,7 +218,7 @@ void MainWindow::showProject()
     setReadOnly(read_only::ofOpened(workspace_->document.project().id, files_->isReadOnly(),
                                     !workspace_->document.path().isEmpty()));
     setup_->goTo(Step::Hosts);
-    placeQuestions();
+    placeNotices();
     keeper_->begin();
     updateTitles();
     // What runs is opened for how it is; whoever was changing the design goes on with that.
@@ -219,7 +244,6 @@ void MainWindow::closeEvent(QCloseEvent *event)
     }
     QSettings().setValue(QLatin1String(geometryKey), saveGeometry());
     monitor_->stop();
-    leave_->endBehind();
     QMainWindow::closeEvent(event);
 }
 

@@ -10,6 +10,7 @@ class QStackedWidget;
 namespace howdah::ui {
 
 class BackupView;
+class ChangesBar;
 class DeployFlow;
 class KitFlow;
 class LeaveFlow;
@@ -28,6 +29,7 @@ class SetupView;
 class StartPage;
 class StatusLine;
 struct Target;
+struct Task;
 
 /// The window of one cluster, or of none yet: menus, mode bar, the start page or the modes of the project, status bar. It puts the parts
 /// together and passes on what they say; it decides nothing about a cluster.
@@ -40,22 +42,24 @@ public:
     ~MainWindow() override;
 
     void openProject(const QString &path); ///< in this window, or in a new one when this has a project
-    void begin(const Project &project);    ///< a project that is no file yet
-    void importProject();                  ///< asks for the files of Ansible
+    void switchTo(const QString &path, bool readOnly = false); ///< in this window, in the place of its project
+    void begin(const Project &project);                        ///< a project that is no file yet
+    void importProject();                                      ///< asks for the files of Ansible
     void goTo(Step step);
     [[nodiscard]] Workspace &workspace() { return *workspace_; }
     [[nodiscard]] bool hasProject() const { return hasProject_; }
     void showMonitor();
+    void showClusters();
 
 Q_SIGNALS:
     void windowWanted(const QString &path);     ///< a second project
-    void clustersWanted();                      ///< the start page, beside this project
     void newProjectWanted(bool import = false); ///< another window for a project that is to be begun, or imported
     /// The local lab is up: its project is to be opened with the access that only this computer has.
     void labReady(const QString &project, const QString &secrets, const QString &knownHosts);
     void preferencesChanged(); ///< of the whole program
 
 protected:
+    void customEvent(QEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
@@ -69,11 +73,15 @@ private:
     void makeStart();
     void connectStart();
     void makeSetup();
+    void connectRuns();
+    void fillSwitcher();
+    void openTask(const Task &task);
+    [[nodiscard]] QAction *actionFor(const Task &task) const;
     void saveBeforeDeploy(const std::function<void()> &deploy);
     void connectWork();
     void showStart();
     void showMode(int mode);
-    void placeQuestions();
+    void placeNotices();
     void setReadOnly(bool readOnly);
     void showProject();
     void maybeCompare();
@@ -97,6 +105,7 @@ private:
     Locator *locator_;
     ModeBar *modeBar_;
     QuestionStack *questions_;
+    ChangesBar *changes_;
     QStackedWidget *stack_;
     StartPage *start_ = nullptr;
     SetupView *setup_ = nullptr;

@@ -4,6 +4,8 @@
 
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/start/seen_text.h"
+#include "ui/widgets/glyph.h"
 #include "ui/widgets/panes.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
@@ -17,6 +19,7 @@
 
 #include <QAction>
 #include <QApplication>
+#include <QMenu>
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -35,10 +38,10 @@ void MainWindow::connectMenu()
     connect(menu_->file().saveAs, &QAction::triggered, this, [this] { files_->saveAs(); });
     connect(menu_->file().closeProject, &QAction::triggered, this, &MainWindow::closeProject);
     connect(menu_->file().quit, &QAction::triggered, this, &QApplication::closeAllWindows);
-    connect(menu_, &MainMenu::projectChosen, this, &MainWindow::openProject);
+    connect(modeBar_->switcher(), &QMenu::aboutToShow, this, &MainWindow::fillSwitcher);
     connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
     connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });
-    connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::clustersWanted);
+    connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::showClusters);
     connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
     connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
     connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
@@ -52,9 +55,26 @@ void MainWindow::connectMenu()
     });
 }
 
+void MainWindow::fillSwitcher()
+{
+    constexpr qsizetype listed = 11;
+    QMenu *menu = modeBar_->switcher();
+    menu->clear();
+    for (const RecentProject &project : recent_.all()) {
+        if (project.path == workspace_->document.path() || menu->actions().size() == listed)
+            continue;
+        const QString text =
+            QStringLiteral("%1\t%2").arg(project.name, whenText(project, QDateTime::currentDateTimeUtc()));
+        QAction *action = menu->addAction(stateIcon(project.state), QString(text).replace(u'&', QStringLiteral("&&")));
+        connect(action, &QAction::triggered, this, [this, path = project.path] { switchTo(path); });
+    }
+    menu->addSeparator();
+    connect(menu->addAction(tr("All clusters")), &QAction::triggered, this, &MainWindow::showClusters);
+}
+
 QString MainWindow::helpPage() const
 {
-    if (!hasProject())
+    if (stack_->currentWidget() == start_)
         return QStringLiteral("index");
     if (stack_->currentWidget() != setup_)
         return stack_->currentWidget() == monitor_ ? QStringLiteral("monitor") : QStringLiteral("backups");
@@ -80,7 +100,7 @@ std::vector<Target> MainWindow::targets()
 {
     std::vector<Target> found = menu_->targets();
     for (const RecentProject &project : recent_.all())
-        found.push_back({project.name, tr("project"), [this, path = project.path] { openProject(path); }});
+        found.push_back({project.name, tr("project"), [this, path = project.path] { switchTo(path); }});
     if (hasProject()) {
         const auto go = [this](Step step) { goTo(step); };
         for (Target &target : projectTargets(workspace_->document.project(), *setup_, go))

@@ -7,7 +7,9 @@
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/run/deploy_page.h"
+#include "ui/run/operations_panel.h"
 #include "ui/start/start_page.h"
+#include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/start_flow.h"
 #include "ui/window/kit/kit_flow.h"
@@ -24,6 +26,7 @@
 #include "ui/wizard/network/network_page.h"
 #include "ui/wizard/postgres/postgres_page.h"
 #include "ui/wizard/review/review_page.h"
+#include "ui/wizard/review/stale_files_card.h"
 #include "ui/wizard/setup_view.h"
 
 #include <QAction>
@@ -42,8 +45,8 @@ void MainWindow::connectStart()
 {
     connect(start_, &StartPage::newRequested, menu_->file().create, &QAction::trigger);
     connect(start_, &StartPage::openFileRequested, menu_->file().open, &QAction::trigger);
-    connect(start_, &StartPage::openRequested, this, &MainWindow::openProject);
-    connect(start_, &StartPage::openReadOnlyRequested, this, [this](const QString &path) { files_->open(path, true); });
+    connect(start_, &StartPage::openRequested, this, [this](const QString &path) { switchTo(path); });
+    connect(start_, &StartPage::openReadOnlyRequested, this, [this](const QString &path) { switchTo(path, true); });
     auto *flow = new StartFlow(*workspace_, recent_, *files_, *start_, this);
     connect(flow, &StartFlow::labReady, this, &MainWindow::labReady);
     connect(flow, &StartFlow::clusterConnected, this, &MainWindow::showMonitor);
@@ -60,10 +63,10 @@ void MainWindow::connectStart()
         openProject(path);
         if (isRebuild && hasProject())
             goTo(Step::Hosts);
+        else if (hasProject())
+            showMonitor();
     });
     connect(&recent_, &RecentProjects::changed, this, &MainWindow::markProduction);
-    connect(&recent_, &RecentProjects::changed, menu_, [this] { menu_->setRecent(recent_); });
-    menu_->setRecent(recent_);
 }
 
 void MainWindow::makeSetup()
@@ -73,7 +76,12 @@ void MainWindow::makeSetup()
     auto *hosts = new HostsPage(*workspace_);
     setup_->setPage(Step::Hosts, hosts);
     setup_->setPage(Step::Disks, new DisksPage(*workspace_));
-    setup_->setPage(Step::Postgres, new PostgresPage(*workspace_));
+    auto *postgres = new PostgresPage(*workspace_);
+    setup_->setPage(Step::Postgres, postgres);
+    connect(&monitor_->actions(), &MonitorActions::parametersRequested, this, [this, postgres] {
+        goTo(Step::Postgres);
+        postgres->showParameter({});
+    });
     setup_->setPage(Step::Backups, new BackupsPage(*workspace_));
     setup_->setPage(Step::Network, new NetworkPage(*workspace_));
     auto *alerting = new AlertingPage(*workspace_);
@@ -100,7 +108,11 @@ void MainWindow::makeSetup()
             workspace_->comparison.clear(); // whoever comes from the running cluster wants to see it as it is
         maybeCompare();
     });
-    connect(&monitor_->actions(), &MonitorActions::versionChanged, this, [this] { files_->save(); });
+    connect(changes_, &ChangesBar::reviewRequested, &monitor_->actions(), &MonitorActions::reviewRequested);
+    connect(menu_->file().pull, &QAction::triggered, this, [this, review] {
+        goTo(Step::Review);
+        review->findChild<StaleFilesCard *>()->merge();
+    });
     connect(monitor_, &MonitorPage::tabRequested, this, &MainWindow::showMonitor);
     connect(monitor_, &MonitorPage::alertRaised, this,
             [this](const Alert &alert) { notifier_->tell(workspace_->document.title(), alert.what, true); });
@@ -116,26 +128,35 @@ void MainWindow::makeSetup()
     connect(review, &ReviewPage::deployRequested, this, [this](const auto &compared, const Consent &consent) {
         saveBeforeDeploy([this, compared, consent] { flow_->deploy(compared, consent); });
     });
-    connect(menu_, &MainMenu::maintenanceChosen, flow_, &DeployFlow::open);
-    connect(deploy, &DeployPage::resumeRequested, this, [this] { saveBeforeDeploy([this] { flow_->resume(); }); });
-    connect(deploy, &DeployPage::monitorRequested, this, &MainWindow::showMonitor);
-    connect(deploy, &DeployPage::kitRequested, kit_, &KitFlow::save);
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
+}
+
+void MainWindow::connectRuns()
+{
+    connect(menu_, &MainMenu::maintenanceChosen, flow_, &DeployFlow::open);
+    connect(workspace_.get(), &Workspace::saveRequested, this, [this] { files_->save(); });
+    const auto resume = [this] { saveBeforeDeploy([this] { flow_->resume(); }); };
+    const auto *deploy = qobject_cast<DeployPage *>(setup_->page(Step::Deploy));
+    connect(deploy, &DeployPage::resumeRequested, this, resume);
+    connect(deploy, &DeployPage::kitRequested, kit_, &KitFlow::save);
+    const RunResult *result = monitor_->operations().view()->result();
+    connect(result, &RunResult::resumeRequested, this, resume);
+    connect(result, &RunResult::kitRequested, kit_, &KitFlow::save);
     connect(flow_, &DeployFlow::started, this, [this] {
+        const bool isOnDeployPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Deploy;
         if (workspace_->hasServed() && !workspace_->deployment.isScheduled())
             monitor_->start(); // with the project that is deployed
-        goTo(Step::Deploy);
+        if (workspace_->hasServed() && !isOnDeployPage)
+            Q_EMIT workspace_->operations.showRequested(&workspace_->deployment);
+        else
+            goTo(Step::Deploy);
         showDeployed();
     });
     connect(&monitor_->actions(), &MonitorActions::replacementRequested, flow_, &DeployFlow::replaceHost);
     connect(flow_, &DeployFlow::reviewRequested, &monitor_->actions(), &MonitorActions::reviewRequested);
     connect(flow_, &DeployFlow::replacementConfirmed, this, [this] { files_->save(); });
     connect(flow_, &DeployFlow::hostRemoved, this, [this] { files_->save(); });
-    connect(flow_, &DeployFlow::switchoverRequested, this, [this] {
-        showMonitor();
-        monitor_->actions().switchover->trigger();
-    });
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
     connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
 }

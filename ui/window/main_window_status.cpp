@@ -36,7 +36,7 @@ void MainWindow::connectWork()
     connect(&workspace_->document, &ProjectDocument::changed, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
     connect(&workspace_->check, &HostCheck::finished, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
     connect(&workspace_->comparison, &Comparison::changed, this, &MainWindow::maybeCompare, Qt::QueuedConnection);
-    connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeQuestions);
+    connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeNotices);
     connect(&workspace_->operations, &Operations::changed, this,
             [this] { status_->setWork(workLine(workspace_->operations.titles())); });
     connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {

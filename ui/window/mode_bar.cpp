@@ -7,6 +7,7 @@
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
+#include <QMenu>
 #include <QSignalBlocker>
 #include <QTabBar>
 #include <QToolButton>
@@ -15,17 +16,17 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int longestName = 28; // characters; longer ones are cut in their middle
-constexpr int projectWidth = 216;
+constexpr int projectWidth = 216; // fixed, so that the tabs never move
+constexpr int longestName = 150;
 
 } // namespace
 
 ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     : QToolBar(parent),
       state_(new StateIcon),
-      name_(new QLabel),
+      name_(new QToolButton),
       production_(new ChipLabel({tr("Production"), Tone::Production})),
-      words_(mutedLabel()),
+      words_(new ElidedLabel({}, Qt::ElideRight)),
       tabs_(new QTabBar),
       readOnly_(new QToolButton)
 {
@@ -35,18 +36,21 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     setFloatable(false);
     setContextMenuPolicy(Qt::PreventContextMenu);
     name_->setFont(nameFont());
-    name_->setTextFormat(Qt::PlainText);
+    name_->setAutoRaise(true);
+    name_->setPopupMode(QToolButton::InstantPopup);
+    name_->setMenu(new QMenu(name_));
+    name_->setFocusPolicy(Qt::TabFocus);
+    name_->setAccessibleDescription(tr("Switch to another cluster"));
+    words_->setFont(captionFont());
+    words_->setForegroundRole(QPalette::PlaceholderText);
+    production_->hide();
 
     auto *project = new QWidget;
-    project->setMinimumWidth(projectWidth);
-    project->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Preferred);
+    project->setFixedWidth(projectWidth);
     auto *layout = new QHBoxLayout(project);
-    layout->setContentsMargins(12, 0, 12, 0);
+    layout->setContentsMargins(12, 0, 4, 0);
     layout->addWidget(state_);
     layout->addWidget(name_);
-    layout->addWidget(production_);
-    production_->hide();
-    layout->addWidget(words_);
     layout->addStretch(1);
     setContentsMargins(0, 0, 12, 0);
     addWidget(project);
@@ -59,6 +63,11 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     addWidget(tabs_);
     auto *space = new QWidget;
     space->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
+    auto *status = new QHBoxLayout(space);
+    status->setContentsMargins(12, 0, 12, 0);
+    status->addWidget(production_);
+    words_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    status->addWidget(words_, 1);
     addWidget(space);
     addWidget(locator);
     readOnly_->setObjectName(QStringLiteral("readOnly"));
@@ -72,6 +81,10 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     connect(readOnly_, &QToolButton::toggled, this,
             &ModeBar::readOnlyChosen); // a screen reader toggles without a click
     connect(tabs_, &QTabBar::currentChanged, this, &ModeBar::modeChosen);
+    connect(tabs_, &QTabBar::tabBarClicked, this, [this](int index) {
+        if (index == tabs_->currentIndex()) // the table of all clusters may be in front of it
+            Q_EMIT modeChosen(index);
+    });
 }
 
 int ModeBar::addMode(const QString &title, const QIcon &icon)
@@ -81,7 +94,15 @@ int ModeBar::addMode(const QString &title, const QIcon &icon)
 
 void ModeBar::setMode(int index)
 {
-    tabs_->setCurrentIndex(index);
+    if (index == tabs_->currentIndex())
+        Q_EMIT modeChosen(index);
+    else
+        tabs_->setCurrentIndex(index);
+}
+
+QMenu *ModeBar::switcher() const
+{
+    return name_->menu();
 }
 
 void ModeBar::setProduction(bool isProduction)
@@ -100,14 +121,11 @@ void ModeBar::setReadOnly(bool readOnly)
 
 void ModeBar::setProject(const QString &name, State state, const QString &words)
 {
-    QString shown = name;
-    if (shown.size() > longestName)
-        shown = shown.left(longestName / 2) + QChar(0x2026) + shown.right(longestName / 2 - 1);
-    name_->setText(shown);
+    name_->setText(
+        name_->fontMetrics().elidedText(name, Qt::ElideMiddle, longestName).replace(u'&', QStringLiteral("&&")));
     name_->setToolTip(name);
     state_->setState(state);
     words_->setText(words);
-    layout()->invalidate(); // a name that came while the bar was hidden would be cut
 }
 
 } // namespace howdah::ui

@@ -4,7 +4,7 @@
 
 #include <QToolBar>
 
-class QLabel;
+class QMenu;
 class QTabBar;
 class QToolButton;
 
@@ -13,7 +13,7 @@ namespace howdah::ui {
 class ElidedLabel;
 class StateIcon;
 
-/// The line below the menus: which project and how it is, the modes of its life, the locator.
+/// The line below the menus: the project, which is also the switcher between clusters; the modes; the cluster's state; the locator.
 class ModeBar final : public QToolBar {
     Q_OBJECT
 
@@ -21,7 +21,10 @@ public:
     explicit ModeBar(QWidget *locator, QWidget *parent = nullptr);
 
     int addMode(const QString &title, const QIcon &icon);
+    /// Emits modeChosen(), also for the current mode.
     void setMode(int index);
+    /// Of the button with the project's name.
+    [[nodiscard]] QMenu *switcher() const;
     void setProject(const QString &name, State state, const QString &words);
     void setProduction(bool isProduction);
     /// While it is on, nothing is changed on any host.
@@ -33,9 +36,9 @@ Q_SIGNALS:
 
 private:
     StateIcon *state_;
-    QLabel *name_;
+    QToolButton *name_;
     QWidget *production_;
-    QLabel *words_;
+    ElidedLabel *words_;
     QTabBar *tabs_;
     QToolButton *readOnly_;
 };

@@ -2,7 +2,6 @@
 
 #include "ui/document/project_document.h"
 #include "ui/document/sentence.h"
-#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/inline_question.h"
 
 #include <QPushButton>
@@ -32,9 +31,7 @@ void NoticeArea::addPassing(QWidget *card)
 QWidget *NoticeArea::showError(const Error &error)
 {
     auto *card = new InlineQuestion(Tone::Problem);
-    card->setHeadline(sentence(document_.project(), error.what));
-    card->setDetail(withFieldLabels(error.hint));
-    card->setEvidence(error.evidence);
+    showErrorIn(*card, document_.project(), error);
     connect(card->addButton(tr("Close")), &QPushButton::clicked, card, &QObject::deleteLater);
     addPassing(card);
     return card;

@@ -140,12 +140,6 @@ void ProjectFiles::end()
     workspace_.reset(newProject(), {}, false);
 }
 
-void ProjectFiles::letGo()
-{
-    lock_.release();
-    recovery_.reset();
-}
-
 void ProjectFiles::save(const std::function<void()> &then)
 {
     takeTyped(*window_);

@@ -31,8 +31,6 @@ public:
     void begin(const Project &project, bool modified, bool readOnly = false);
     /// The window has no project any more.
     void end();
-    /// The window is not seen any more: another may have the project, and what was not saved is given up.
-    void letGo();
 
     /// Asks for a name when there is none yet; `then` follows when it is saved.
     void save(const std::function<void()> &then = {});

@@ -53,8 +53,9 @@ void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, 
     kept_ = QDateTime::currentDateTimeUtc();
     leader_ = status.leader;
     alerts_ = alerts;
-    recent_.updateBehind(workspace_.document.path(),
-                         [&](RecentProject &entry) { observe(entry, status, facts, kept_, alerts); });
+    recent_.updateBehind(workspace_.document.path(), [&](RecentProject &entry) {
+        observe(entry, workspace_.document.project(), status, facts, kept_, alerts);
+    });
 }
 
 } // namespace howdah::ui

@@ -4,8 +4,8 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/import/import.h"
-#include "core/project/availability/failover_preset.h"
 #include "core/project/file/project_file.h"
+#include "core/project/suggested_settings.h"
 #include "core/secrets/file_secret_store.h"
 
 #include <QFile>
@@ -80,9 +80,7 @@ int runNew(const QString &output, const QString &preset)
     if (Result<> absent = requireAbsent(output); !absent)
         return report(absent.error());
     // An example that shows the shape; the addresses are those of documentation.
-    Project project = newProject();
-    applyPreset(failoverPresetNamed(preset), project.patroni);
-    project.patroni.selfFencing = true;
+    Project project = projectWithSuggestedSettings(failoverPresetNamed(preset));
     project.cluster = QStringLiteral("prod");
     project.ssh.user = QStringLiteral("admin");
     for (int number = 1; number <= 3; ++number) {
@@ -98,7 +96,7 @@ int runNew(const QString &output, const QString &preset)
     balancer.roles = {Role::Haproxy};
     project.hosts.push_back(balancer);
     project.postgres.clientNetworks << QStringLiteral("192.0.2.0/24");
-    project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), {}});
+    project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), project.postgres.extensions});
     if (Result<> saved = saveProject(project, output); !saved)
         return report(saved.error());
     print(QStringLiteral("Created %1. Add your hosts to it, then run: howdahctl check %1").arg(output));

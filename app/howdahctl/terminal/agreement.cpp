@@ -56,6 +56,8 @@ std::optional<Consent> agreed(const CommonOptions &common, const OperationForeca
     tell(seen.title);
     if (!seen.effects.isEmpty())
         tell(joined(seen.effects));
+    if (!seen.downtime.isEmpty() && !seen.effects.contains(seen.downtime))
+        tell(QStringLiteral("Downtime: %1").arg(seen.downtime));
     return agreed(common, seen.peril, confirm, QStringLiteral("Continue?"));
 }
 

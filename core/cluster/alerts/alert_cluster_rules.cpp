@@ -124,7 +124,7 @@ std::optional<Alert> notDeployed(const AlertInput &input)
     }
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
                  AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},
-                 AlertText::tr("Deploy it from the Review page of the desktop app, or with howdahctl deploy."));
+                 AlertText::tr("Deploy it with howdahctl deploy."));
 }
 
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
@@ -166,7 +166,7 @@ QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> 
     if (status.etcd.spare() < 0)
         return AlertText::tr("Bring the etcd members back online. Patroni then elects a leader automatically.");
     if (status.etcd.isFull())
-        return AlertText::tr("Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.");
+        return AlertText::tr("Free space in etcd with howdahctl recover.");
     if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
         return AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
                    .arg(unmounted->host)
@@ -255,10 +255,9 @@ void addFullEtcd(const EtcdStatus &etcd, std::vector<Alert> &found)
     const QString cause =
         who.isEmpty() ? AlertText::tr("alarm %1").arg(QStringLiteral("NOSPACE"))
                       : AlertText::tr("alarm %1 on %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
-    found.push_back(
-        about(AlertKind::EtcdAlarm, AlertLevel::Problem,
-              AlertText::tr("etcd is out of space and rejects writes, so failover is not possible."), cause,
-              AlertText::tr("Free space in etcd with Recover in the Cluster menu, or with howdahctl recover.")));
+    found.push_back(about(AlertKind::EtcdAlarm, AlertLevel::Problem,
+                          AlertText::tr("etcd is out of space and rejects writes, so failover is not possible."), cause,
+                          AlertText::tr("Free space in etcd with howdahctl recover.")));
 }
 
 /// "; pg2 says: …" of each that has said something.
@@ -298,7 +297,7 @@ void addLostQuorum(const AlertSight &sight, std::vector<Alert> &found)
         areApart ? AlertText::tr("Allow connections between the etcd members on TCP port %1.")
                        .arg(sight.input.project.etcd.peerPort)
                  : AlertText::tr("Start etcd on %1; no other action is needed once quorum is restored. If the loss is "
-                                 "permanent, use Recover in the Cluster menu, or howdahctl recover.")
+                                 "permanent, use howdahctl recover.")
                        .arg(who)));
 }
 

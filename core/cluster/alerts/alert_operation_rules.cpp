@@ -71,7 +71,7 @@ QString adviceFor(const ClusterOperation &operation)
         return AlertText::tr("Wait until the operation has finished.");
     if (operation.kind == u"deploy")
         return AlertText::tr("Deploy again to resume it. If a host was being removed, repeat its removal instead.");
-    return AlertText::tr("Resume it with Maintenance > Major upgrade, or repeat the howdahctl upgrade command.");
+    return AlertText::tr("To resume it, run howdahctl upgrade again.");
 }
 
 } // namespace

@@ -85,7 +85,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
         return problem(
             AlertText::tr("PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.")
                 .arg(member.name),
-            AlertText::tr("Resume automatic failover in Monitor, or with howdahctl resume PROJECT."));
+            AlertText::tr("Resume automatic failover with howdahctl resume PROJECT."));
     if (!facts.lastWords.contains(input.project.patroniUnit()))
         return std::nullopt;
     // The startup process reports this when it replays CREATE TABLESPACE.

@@ -158,7 +158,7 @@ QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld)
 {
     return naming(slotNames(withheld),
                   Words::tr("These logical replication slots are withheld: %1. Reset their consumers, and then "
-                            "release the slots with howdahctl release-slots, or from the alert in Monitor."));
+                            "release the slots with howdahctl release-slots."));
 }
 
 std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status)
@@ -179,6 +179,7 @@ OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterSt
          Words::tr("A consumer that resumes from its old position skips rows without an error. Reset "
                    "each consumer first: for a subscriber, drop the subscription and truncate its tables.")},
         2};
+    f.warnings << f.effects.last();
     QStringList others = operation.names;
     others.removeIf([&](const QString &name) { return names.contains(name); });
     if (status.leader.isEmpty())

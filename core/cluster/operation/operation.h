@@ -92,6 +92,17 @@ struct OperationForecast {
     Peril peril{};                  ///< what is lost by it, and what is to be typed for that
     std::optional<Error> refused{}; ///< it makes no sense now, with the reason
     bool stopsReplicas = false;     ///< a restart in the wrong order, which requires an explicit choice
+    QString downtime{};             ///< what clients notice: "Writes stop for about 2 to 10 s"; "" = nothing
+    QStringList warnings{};         ///< those of `effects` that the user must read before confirming
+    std::vector<Loss> sideLosses{}; ///< what is lost although no name has to be typed for it
+
+    /// Adds effects that are warnings.
+    void warn(const QStringList &sentences)
+    {
+        effects += sentences;
+        warnings += sentences;
+    }
+    void warn(const QString &sentence) { warn(QStringList{sentence}); }
 };
 
 /// Pure, but for the language: that of the program.

@@ -4,6 +4,7 @@
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/config/config_effect.h"
 #include "core/cluster/operation/copy_estimate.h"
+#include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -137,10 +138,11 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         << Words::tr("%1 rejoins as a replica automatically.").arg(status.leader)
         << (hasPooler(project) ? Words::tr("Connections to the leader that bypass the pooler are closed.")
                                : Words::tr("Open connections to the leader are closed."));
-    f.effects += logicalEffectsOfSwitchover(status);
+    f.warn(logicalEffectsOfSwitchover(status));
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
+    f.downtime = Words::tr("Writes stop for about 2 to %1 s").arg(std::max(3, status.patroni.loopWait));
     const QString chosen = isOpen ? QString() : to;
     addPromotionEffects(f, chosen, status);
     if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {
@@ -162,9 +164,9 @@ void addAbsent(OperationForecast &f, const QString &candidate, const ClusterStat
             absent << member.name;
     }
     if (!absent.isEmpty())
-        f.effects << Words::tr("These members are unavailable and may have newer commits: %1. If one can be brought "
-                               "back soon, wait for it.")
-                         .arg(absent.join(QStringLiteral(", ")));
+        f.warn(Words::tr("These members are unavailable and may have newer commits: %1. If one can be brought "
+                         "back soon, wait for it.")
+                   .arg(absent.join(QStringLiteral(", "))));
 }
 
 OperationForecast forecastOf(const Failover &operation, const Project &project, const ClusterStatus &status)
@@ -198,8 +200,9 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
                      .arg(candidate->name, lagText(*candidate))
               << Words::tr("If the old leader is still running, shut it down first to prevent split-brain.")
               << Words::tr("The old leader is rewound or reinitialized when it rejoins.");
+    f.downtime = Words::tr("Writes resume a few seconds after you confirm");
     addAbsent(f, candidate->name, status);
-    f.effects += logicalEffectsOfFailover(status.logical);
+    f.warn(logicalEffectsOfFailover(status.logical));
     return f;
 }
 
@@ -219,10 +222,12 @@ OperationForecast forecastOf(const Restart &operation, const Project &, const Cl
     if (operation.member == status.leader) {
         f.effects << Words::tr("This member is the leader, so writes stop until it has restarted. Switch over first to "
                                "limit the downtime to a few seconds.");
+        f.downtime = writesStopDuringRestart(status);
         addOrderOfLeader(f, *member, status);
     } else {
         f.effects
             << Words::tr("Only %1 restarts; there is no failover. Its clients are disconnected.").arg(operation.member);
+        f.downtime = readersAreDisconnected({operation.member});
         addOrderOfReplica(f, *member, operation.onlyPending, status);
         if (f.refused)
             return f;
@@ -256,8 +261,9 @@ OperationForecast forecastOf(const RollingRestart &operation, const Project &pro
                            "restart stops at the first failure.");
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
-            f.effects << Words::tr("%1 is not in the project and is not restarted.").arg(member.name);
+            f.warn(Words::tr("%1 is not in the project and is not restarted.").arg(member.name));
     }
+    f.downtime = order.contains(status.leader) ? writesStopDuringRestart(status) : readersAreDisconnected(order);
     if (order.contains(status.leader))
         f.effects << Words::tr("%1 is the leader, so writes stop until it has restarted. There is no failover.")
                          .arg(status.leader);
@@ -375,6 +381,7 @@ OperationForecast forecastOf(const Reinitialize &operation, const Project &proje
     }
     f.effects << copyEstimate(status).text
               << Words::tr("Until this completes, %1 cannot serve read queries or be promoted.").arg(operation.member);
+    f.downtime = readersAreDisconnected({operation.member});
     addStrictStop(f, operation.member, status);
     return f;
 }
@@ -385,6 +392,7 @@ OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus
         Words::tr("Pause automatic failover for %1").arg(status.cluster),
         {Words::tr("If %1 fails, no replica is promoted until you resume automatic failover.").arg(status.leader)},
         1};
+    f.warnings = f.effects;
     if (status.paused)
         f.refused = refusal("nothing-to-do", Words::tr("cluster %1 is already paused").arg(status.cluster), {});
     return f;
@@ -428,8 +436,10 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
     tell(effect.restart, Words::tr("Takes effect after a rolling restart: %1."));
     tell(effect.reload, Words::tr("Takes effect without a restart: %1."));
     tell(effect.patroni, Words::tr("Takes effect in Patroni’s next HA loop: %1."));
+    if (!effect.restart.isEmpty())
+        f.warnings << f.effects.at(1);
     if (effect.hostRules)
-        f.effects << Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected.");
+        f.warn(Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected."));
     if (operation.changes.isEmpty())
         f.refused = refusal("nothing-to-do", Words::tr("there are no changes to apply"), {});
     else if (liveSettings({}, operation.changes).quorumCommit)
@@ -457,15 +467,6 @@ OperationForecast forecastOf(const ReleaseSlots &operation, const Project &, con
 }
 
 } // namespace
-
-void addStrictStop(OperationForecast &f, const QString &replica, const ClusterStatus &status)
-{
-    if (!stopsWrites(status, replica))
-        return;
-    f.danger = std::max(f.danger, 2);
-    f.effects << Words::tr("Writes are blocked until this replica is back, because synchronous mode is strict and "
-                           "there is no other replica.");
-}
 
 Operation decided(const Operation &operation, const ClusterStatus &status)
 {

@@ -38,9 +38,6 @@ struct Words {
 /// Does the service that the order is about do its work?
 [[nodiscard]] bool isServing(const ServiceOrder &order, const ClusterStatus &status);
 
-/// That nothing can be written while this replica is away, where it is so.
-void addStrictStop(OperationForecast &f, const QString &replica, const ClusterStatus &status);
-
 [[nodiscard]] inline QString iso(const QDateTime &time)
 {
     return time.toUTC().toString(Qt::ISODate);

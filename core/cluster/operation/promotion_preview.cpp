@@ -8,7 +8,7 @@ namespace howdah {
 void addPromotionEffects(OperationForecast &forecast, const QString &candidate, const ClusterStatus &status)
 {
     const auto add = [&](const QString &effect, bool critical) {
-        forecast.effects << effect;
+        forecast.warn(effect);
         forecast.danger = std::max(forecast.danger, critical ? 2 : 0);
     };
     for (const MemberStatus &member : status.members) {
@@ -21,6 +21,8 @@ void addPromotionEffects(OperationForecast &forecast, const QString &candidate, 
                           "… SET LOGGED first.")
                     .arg(shortList(*member.unloggedTables)),
                 true);
+        if (leads && member.unloggedTables && !member.unloggedTables->isEmpty())
+            forecast.sideLosses.push_back({Words::tr("the contents of unlogged tables")});
         if (leads || (candidate.isEmpty() ? member.noFailover : member.name != candidate))
             continue;
         for (const MemberDifference &difference : member.differences)

@@ -19,12 +19,12 @@ void addOrderOfReplica(OperationForecast &f, const MemberStatus &member, bool on
         return;
     }
     if (!order.untilReplayed.empty() && member.replayBehind.value_or(1) > 0)
-        f.effects << Words::tr("The replica will need another restart unless it has already replayed the WAL from the "
-                               "restart of %1, which lowered %2.")
-                         .arg(leader->name, settingsText(order.untilReplayed));
+        f.warn(Words::tr("The replica will need another restart unless it has already replayed the WAL from the "
+                         "restart of %1, which lowered %2.")
+                   .arg(leader->name, settingsText(order.untilReplayed)));
     if (!order.afterLeader.empty())
-        f.effects
-            << Words::tr("The replica will need another restart, because %1. Restart %2 first.").arg(why, leader->name);
+        f.warn(
+            Words::tr("The replica will need another restart, because %1. Restart %2 first.").arg(why, leader->name));
 }
 
 void addOrderOfLeader(OperationForecast &f, const MemberStatus &leader, const ClusterStatus &status)
@@ -42,6 +42,7 @@ void addOrderOfLeader(OperationForecast &f, const MemberStatus &leader, const Cl
     f.effects.prepend(Words::tr("Warning: this stops replication to %1 until they are restarted too, because these "
                                 "settings must not be lower than on the leader: %2. A rolling restart avoids that.")
                           .arg(order.replicasFirst.join(Words::tr(" and ")), settingsText(order.raised)));
+    f.warnings.prepend(f.effects.first());
 }
 
 } // namespace howdah

@@ -1,4 +1,5 @@
 #include "core/cluster/alerts/what_if.h"
+#include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/project/services.h"
@@ -25,14 +26,14 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
 {
     if (status.paused) {
         f.danger = 2;
-        f.effects << Words::tr(
-                         "The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.")
-                         .arg(host);
+        f.warn(Words::tr("The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.")
+                   .arg(host));
         return;
     }
     if (host != status.leader) {
         f.effects << Words::tr("PostgreSQL on %1 is shut down, and its clients are disconnected.").arg(host)
                   << Words::tr("Until it is started again, %1 falls behind and cannot be promoted.").arg(host);
+        f.downtime = readersAreDisconnected({host});
         addStrictStop(f, host, status);
         return;
     }
@@ -44,9 +45,11 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
                                   "same effect, but can be canceled.")
                             .arg(next.front().member)
                       : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
+    f.downtime = Words::tr("Writes stop until %1 is back").arg(host);
     if (next.empty() || !next.front().can)
         return;
-    f.effects += logicalEffectsOfSwitchover(status);
+    f.downtime = Words::tr("Writes stop for a few seconds, until %1 is promoted").arg(next.front().member);
+    f.warn(logicalEffectsOfSwitchover(status));
     if (std::vector<Loss> losses = slotsLostByPromotion({}, status); !losses.empty()) {
         f.peril = {status.cluster, std::move(losses)};
         f.danger = 3;
@@ -65,11 +68,13 @@ void stopEtcd(OperationForecast &f, const QString &host, const ClusterStatus &st
     if (left >= status.etcd.needed())
         return;
     f.danger = 2;
-    f.effects << (status.failsafeMode ? Words::tr("Without quorum, the leader keeps its role only while it can reach "
-                                                  "every member, and failover is not possible.")
-                                      : Words::tr("Without quorum, the leader becomes read-only when ttl (%1 s) "
-                                                  "expires, and failover is not possible.")
-                                            .arg(status.patroni.ttl));
+    if (!status.failsafeMode)
+        f.downtime = Words::tr("Writes stop until %1 is back").arg(host);
+    f.warn(status.failsafeMode ? Words::tr("Without quorum, the leader keeps its role only while it can reach "
+                                           "every member, and failover is not possible.")
+                               : Words::tr("Without quorum, the leader becomes read-only when ttl (%1 s) "
+                                           "expires, and failover is not possible.")
+                                     .arg(status.patroni.ttl));
 }
 
 void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus &status)
@@ -84,6 +89,9 @@ void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus 
         f.effects << Words::tr("The virtual IP address moves to another load balancer within a few seconds.");
     if (others.isEmpty())
         f.danger = 2;
+    f.downtime = others.isEmpty()
+                     ? Words::tr("Clients cannot connect through a load balancer until %1 is back").arg(host)
+                     : Words::tr("The clients of %1 are disconnected").arg(host);
     f.effects << (others.isEmpty() ? Words::tr(
                       "No other load balancer is running, so clients can only connect to the members directly.")
                                    : Words::tr("Clients that are configured to use %1 can still connect.")
@@ -93,13 +101,15 @@ void stopHaproxy(OperationForecast &f, const QString &host, const ClusterStatus 
 void stopOtherService(OperationForecast &f, const ServiceOrder &order, const ClusterStatus &status)
 {
     const ClusterService &service = clusterService(order.service);
-    f.effects << QCoreApplication::translate("howdah::Plan", service.whileStopped);
+    if (order.service == ServiceId::PgBouncer || order.service == ServiceId::Keepalived)
+        f.downtime = Words::tr("The clients of %1 are disconnected").arg(order.host);
+    f.warn(QCoreApplication::translate("howdah::Plan", service.whileStopped));
     if (std::ranges::any_of(status.services, [&](const ServiceStatus &other) {
             return other.id == order.service && other.host != order.host && other.running > 0;
         }))
         return;
     f.danger = 2;
-    f.effects << Words::tr("No other host is running %1.").arg(titleOf(service));
+    f.warn(Words::tr("No other host is running %1.").arg(titleOf(service)));
 }
 
 QStringList startEffects(ServiceId service)

@@ -34,6 +34,11 @@ std::pair<QString, OperationReach> titleAndReach(const QString &kind, const QStr
         {QStringLiteral("restart"), {OperationWords::tr("Restart of %1").arg(member), Members}},
         {QStringLiteral("rolling-restart"), {OperationWords::tr("Rolling restart"), Members}},
         {QStringLiteral("reinit"), {OperationWords::tr("Reinitialization of %1").arg(member), Members}},
+        {QStringLiteral("pause"), {OperationWords::tr("Pause of automatic failover"), Nothing}},
+        {QStringLiteral("resume"), {OperationWords::tr("Resumption of automatic failover"), Nothing}},
+        {QStringLiteral("config"), {OperationWords::tr("Configuration change"), Nothing}},
+        {QStringLiteral("backup"), {OperationWords::tr("Backup"), Nothing}},
+        {QStringLiteral("verify"), {OperationWords::tr("Restore test"), Nothing}},
         {QStringLiteral("recover-table"), {OperationWords::tr("Table recovery"), Nothing}},
         {QStringLiteral("upgrade-check"), {OperationWords::tr("Upgrade check"), Nothing}},
         {QStringLiteral("upgrade-rehearsal"), {OperationWords::tr("Upgrade rehearsal"), Nothing}}};
@@ -99,6 +104,11 @@ std::optional<ClusterOperation> operationOf(const Project &project, const Cluste
         return operation;
     }
     return upgrade ? upgrade : deployment;
+}
+
+QString operationTitle(const QString &kind)
+{
+    return titleAndReach(kind, OperationWords::tr("a member")).first;
 }
 
 QString operationText(const ClusterOperation &operation, const QDateTime &now)

@@ -34,6 +34,8 @@ struct ClusterOperation {
 /// A running operation comes before an unfinished upgrade, and that before an unfinished deployment. Pure.
 [[nodiscard]] std::optional<ClusterOperation> operationOf(const Project &project, const ClusterFacts &facts);
 
+/// "Major upgrade" for "upgrade".
+[[nodiscard]] QString operationTitle(const QString &kind);
 /// One sentence.
 [[nodiscard]] QString operationText(const ClusterOperation &operation, const QDateTime &now);
 /// Null without an operation.

@@ -50,8 +50,7 @@ bool restoresRetiredAuthority(const Project &project, const ClusterFacts &facts,
 
 QString pullSecretsHint()
 {
-    return PlanText::tr("read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets (desktop "
-                        "app: Merge changes, in Review)");
+    return PlanText::tr("read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets");
 }
 
 std::optional<Error> refusalOfOutdatedCertificates(const Project &project, const ClusterFacts &facts,

@@ -2,6 +2,7 @@
 
 #include "core/project/file/project_writer.h"
 #include "core/project/layout/restore_test_names.h"
+#include "core/project/suggested_settings.h"
 
 namespace howdah {
 
@@ -29,6 +30,7 @@ QStringList customizedKeys(const Project &project)
     standard.backup.type = project.backup.type;
     standard.backup.test.schedule = QLatin1String(weeklyRestoreTest);
     standard.patroni.selfFencing = project.patroni.selfFencing; // each value is the default of some projects
+    standard.postgres.parameters = suggestedParameters();
     const YamlValue defaults = projectDocument(standard);
     QStringList keys;
     collectCustomized(projectDocument(project), &defaults, {}, keys);

@@ -181,6 +181,7 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
         config.proxyCommand.clear();
     }
     config.knownHostsFile = expandHome(address.knownHostsFile);
+    config.compress = address.compress;
     config.proxyCommand = expandedCommand(config.proxyCommand, config);
     return config;
 }

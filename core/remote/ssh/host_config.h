@@ -17,6 +17,7 @@ struct HostConfig {
     QString jumpHost;          ///< `[user@]host[:port]`, several joined with commas
     QString proxyCommand;      ///< ready for /bin/sh
     QString knownHostsFile;    ///< where an accepted key is written; "" = as libssh finds it
+    bool compress = false;
 };
 
 /// OpenSSH's own client answers (`ssh -G`), so that Match, Include and tokens mean what they mean there, and because

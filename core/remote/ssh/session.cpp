@@ -38,6 +38,8 @@ void setOptions(ssh_session session, int fd, const HostConfig &config, const Ssh
         ssh_options_set(session, SSH_OPTIONS_KNOWNHOSTS, QFile::encodeName(config.knownHostsFile).constData());
     if (!config.identityAgent.isEmpty())
         ssh_options_set(session, SSH_OPTIONS_IDENTITY_AGENT, QFile::encodeName(config.identityAgent).constData());
+    if (config.compress)
+        ssh_options_set(session, SSH_OPTIONS_COMPRESSION, "zlib@openssh.com,none");
     ssh_options_set(session, SSH_OPTIONS_FD, &fd);
 }
 

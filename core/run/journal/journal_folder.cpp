@@ -20,15 +20,28 @@ QString newJournalPath(const QString &folder, const QString &cluster, const QDat
                                        workflow.isEmpty() ? QString() : QLatin1Char('-') + workflow));
 }
 
-QStringList journalsOf(const QString &folder, const QString &cluster)
+std::vector<RunLogFile> runLogsOf(const QString &folder, const QString &cluster)
 {
-    const QRegularExpression wanted(QRegularExpression::anchoredPattern(QRegularExpression::escape(cluster)
-                                                                        + QStringLiteral(R"(-\d{8}-\d{6}\.jsonl)")));
-    QStringList paths;
+    const QRegularExpression wanted(QRegularExpression::anchoredPattern(
+        QRegularExpression::escape(cluster) + QStringLiteral(R"(-(\d{8})-(\d{6})(?:-([a-z-]+))?\.jsonl)")));
+    std::vector<RunLogFile> files;
     const QDir directory(folder);
     for (const QString &name : directory.entryList({QStringLiteral("*.jsonl")}, QDir::Files, QDir::Name)) {
-        if (wanted.match(name).hasMatch())
-            paths << directory.filePath(name);
+        if (const QRegularExpressionMatch match = wanted.match(name); match.hasMatch())
+            files.push_back({directory.filePath(name),
+                             QDateTime(QDate::fromString(match.captured(1), u"yyyyMMdd"),
+                                       QTime::fromString(match.captured(2), u"HHmmss"), Qt::UTC),
+                             match.captured(3)});
+    }
+    return files;
+}
+
+QStringList journalsOf(const QString &folder, const QString &cluster)
+{
+    QStringList paths;
+    for (const RunLogFile &file : runLogsOf(folder, cluster)) {
+        if (file.workflow.isEmpty())
+            paths << file.path;
     }
     return paths;
 }

@@ -3,6 +3,8 @@
 #include <QDateTime>
 #include <QStringList>
 
+#include <vector>
+
 namespace howdah {
 
 /// Where this computer keeps the journals of its runs. It may not be there yet.
@@ -12,6 +14,15 @@ namespace howdah {
 /// `workflow` name, which are deployments.
 [[nodiscard]] QString newJournalPath(const QString &folder, const QString &cluster, const QDateTime &when,
                                      const QString &workflow = {});
+
+struct RunLogFile {
+    QString path;
+    QDateTime began;  ///< UTC
+    QString workflow; ///< WorkflowInfo::name; "" = a deployment
+};
+
+/// The run logs of all workflows on a cluster, oldest first.
+[[nodiscard]] std::vector<RunLogFile> runLogsOf(const QString &folder, const QString &cluster);
 
 /// The journals of a cluster's runs, oldest first. Those of a cluster whose name only begins alike are not among them.
 [[nodiscard]] QStringList journalsOf(const QString &folder, const QString &cluster);

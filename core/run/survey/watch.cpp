@@ -200,6 +200,7 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     if (!talk.transport) {
         HostAddress address = addressOf(project_, host, options_.knownHostsFile);
         address.silence = options_.silence;
+        address.compress = true;
         Result<std::unique_ptr<Transport>> made = connect_(address, stop);
         if (!made)
             return fail(made.error());

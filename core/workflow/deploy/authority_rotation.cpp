@@ -42,8 +42,7 @@ void postponeHosts(Project &project, const ClusterFacts &facts, const QStringLis
 
 QString saveAuthorityHint()
 {
-    return WorkflowText::tr("Save it with howdahctl connect PROJECT --ca new-ca.pem (desktop app: Cluster > Connect, "
-                            "Save certificate).");
+    return WorkflowText::tr("Save it with howdahctl connect PROJECT --ca new-ca.pem.");
 }
 
 /// No host trusts the old CA, so one run is enough.

@@ -115,6 +115,9 @@ void addCrashEffects(OperationForecast &forecast, const ClusterStatus &status)
                                          "%2 to %3 s, until a replica is promoted.")
                             .arg(status.leader, QString::number(outage.hostLossFrom),
                                  QString::number(outage.hostLossTo));
+    forecast.downtime = WorkflowText::tr("Writes stop for about %1 to %2 s, and then again for a few seconds")
+                            .arg(outage.hostLossFrom)
+                            .arg(outage.hostLossTo);
     if (status.patroni.synchronousMode == SynchronousMode::Off) {
         forecast.effects << WorkflowText::tr("Replication is asynchronous, so the crash can permanently lose the most "
                                              "recent commits, including those of your applications.");
@@ -227,7 +230,9 @@ OperationForecast drillForecast(const Drill &drill, const Snapshot &snapshot, co
     forecast.refused = drillRefusal(drill, snapshot, status);
     if (forecast.refused)
         return forecast;
-    forecast.peril = {status.cluster, {{WorkflowText::tr("transactions that are in progress when a leader stops")}}};
+    forecast.peril = {status.cluster,
+                      {{WorkflowText::tr("transactions that are in progress when a leader stops"), {}, false}}};
+    forecast.downtime = WorkflowText::tr("Writes stop twice for a few seconds");
     forecast.effects << WorkflowText::tr("A test client on %1 writes numbered rows to a temporary table through %2.")
                             .arg(drillWriterHost(drill, status), drillEndpoint(snapshot.project).description());
     if (drill.isCrash)
@@ -243,7 +248,7 @@ OperationForecast drillForecast(const Drill &drill, const Snapshot &snapshot, co
     if (needsMoreSynchronousStandbys(status))
         forecast.effects << WorkflowText::tr("For that switchover, synchronous_node_count is raised temporarily, so "
                                              "commits wait for every replica.");
-    forecast.effects += drill.isCrash ? logicalEffectsOfFailover(status.logical) : logicalEffectsOfSwitchover(status);
+    forecast.warn(drill.isCrash ? logicalEffectsOfFailover(status.logical) : logicalEffectsOfSwitchover(status));
     addPromotionEffects(forecast, drill.isCrash ? QString() : drill.candidate, status);
     return forecast;
 }

@@ -26,6 +26,16 @@ Plan GiveBackWorkflow::plan(const Snapshot &snapshot) const
     return planGiveBack(snapshot.project, snapshot.facts, snapshot.inputs);
 }
 
+OperationForecast GiveBackWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
+{
+    OperationForecast seen = Workflow::forecast(snapshot, plan);
+    seen.downtime = WorkflowText::tr("All clients are disconnected.");
+    seen.warn(WorkflowText::tr(
+        "Afterward, clients must connect directly to the original primary. Howdah's load balancers and "
+        "automatic failover will no longer work."));
+    return seen;
+}
+
 Outcome GiveBackWorkflow::verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                  const std::stop_token &stop)
 {

@@ -10,6 +10,7 @@ public:
     [[nodiscard]] WorkflowInfo info(const Project &project) const override;
     [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;
     [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
+    [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
     [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
                                  const std::stop_token &stop) override;
 };

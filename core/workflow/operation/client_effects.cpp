@@ -24,26 +24,27 @@ QStringList noteSentences(const std::vector<Note> &notes)
     return sentences;
 }
 
-QStringList poolerEffects(const QString &leader, const Project &project, const ClusterFacts &facts)
+void addPoolerEffects(OperationForecast &seen, const QString &leader, const Project &project, const ClusterFacts &facts)
 {
-    QStringList effects = noteSentences(poolerPauseNotes(leader, project, facts));
+    seen.warn(noteSentences(poolerPauseNotes(leader, project, facts)));
     if (pausesPooler(project, facts))
-        effects << WorkflowText::tr("Clients of the pooler (port %1) stay connected and wait while it is paused. Their "
-                                    "open transactions get %2 s to finish, and are rolled back after that.")
-                       .arg(project.pooler.primaryPort)
-                       .arg(poolerPauseWait.count());
-    return effects;
+        seen.effects << WorkflowText::tr(
+                            "Clients of the pooler (port %1) stay connected and wait while it is paused. Their "
+                            "open transactions get %2 s to finish, and are rolled back after that.")
+                            .arg(project.pooler.primaryPort)
+                            .arg(poolerPauseWait.count());
 }
 
-QStringList drainEffects(const QStringList &replicas, const Project &project, const ClusterFacts &facts)
+void addDrainEffects(OperationForecast &seen, const QStringList &replicas, const Project &project,
+                     const ClusterFacts &facts)
 {
-    QStringList effects = noteSentences(replicaDrainNotes(replicas.first(), project, facts));
+    seen.warn(noteSentences(replicaDrainNotes(replicas.first(), project, facts)));
     if (drainsReplicas(project, facts))
-        effects << WorkflowText::tr("Drained first: %1. New readers use another server, and open read transactions get "
-                                    "%2 s to finish.")
-                       .arg(replicas.join(QStringLiteral(", ")))
-                       .arg(replicaDrainWait.count());
-    return effects;
+        seen.effects << WorkflowText::tr(
+                            "Drained first: %1. New readers use another server, and open read transactions get "
+                            "%2 s to finish.")
+                            .arg(replicas.join(QStringLiteral(", ")))
+                            .arg(replicaDrainWait.count());
 }
 
 } // namespace
@@ -73,17 +74,19 @@ OperationForecast forecastForClients(const Operation &operation, const Project &
     if (seen.refused)
         return seen;
     if (isScheduledInterruption(operation) && hasPooler(project))
-        seen.effects << WorkflowText::tr("A scheduled operation cannot pause the pooler or drain a replica, so clients "
-                                         "of the pooler are disconnected too.");
+        seen.warn(WorkflowText::tr("A scheduled operation cannot pause the pooler or drain a replica, so clients "
+                                   "of the pooler are disconnected too."));
     QStringList replicas;
     for (const Operation &turn : turnsOf(decided(operation, status), status)) {
-        if (const QString leader = interruptedLeader(turn, status); !leader.isEmpty())
-            seen.effects += leaderStopDelays(project, facts) + poolerEffects(leader, project, facts);
+        if (const QString leader = interruptedLeader(turn, status); !leader.isEmpty()) {
+            seen.warn(leaderStopDelays(project, facts));
+            addPoolerEffects(seen, leader, project, facts);
+        }
         replicas << interruptedReplica(turn, status);
     }
     replicas.removeAll(QString());
     if (!replicas.isEmpty())
-        seen.effects += drainEffects(replicas, project, facts);
+        addDrainEffects(seen, replicas, project, facts);
     return seen;
 }
 

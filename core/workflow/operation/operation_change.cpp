@@ -61,11 +61,10 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
-    return WaitState::failed(
-        {ErrorKind::NotConverged,
-         WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
-         WorkflowText::tr("The operation may still complete. Check in Monitor or with howdahctl status."),
-         answer.text});
+    return WaitState::failed({ErrorKind::NotConverged,
+                              WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
+                              WorkflowText::tr("The operation may still complete. Check with howdahctl status."),
+                              answer.text});
 }
 
 Change requestAndWait(const Operation &operation, const OperationContext &context, const QString &title)

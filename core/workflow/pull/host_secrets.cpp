@@ -216,10 +216,9 @@ Result<HostSecrets> secretsOnHosts(const Project &project, const ClusterFacts &f
 QString howToReplace(const Project &project, const QString &name)
 {
     if (const QString prefix = secret_name::databaseOwner({}); name.startsWith(prefix))
-        return WorkflowText::tr(
-                   "PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; "
-                   "applications that have it keep working. Store it as \"%2\" in the secrets, or set a "
-                   "new one with howdahctl rotate PROJECT %2 (desktop app: Maintenance > Rotate passwords).")
+        return WorkflowText::tr("PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; "
+                                "applications that have it keep working. Store it as \"%2\" in the secrets, or set a "
+                                "new one with howdahctl rotate PROJECT %2.")
             .arg(name.mid(prefix.size()), name);
     if (name == QLatin1String(secret_name::authorityKey))
         return WorkflowText::tr("The CA key of cluster %1 is never copied to a host, and is needed only to add a host "

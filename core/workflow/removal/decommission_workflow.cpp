@@ -191,7 +191,8 @@ Plan DecommissionWorkflow::plan(const Snapshot &all) const
         whole.steps.back().changes.back().losses.push_back(
             {WorkflowText::tr("the services of cluster %1, and its deployment record and history on the hosts")
                  .arg(snapshot.project.cluster),
-             {WorkflowText::tr("The data directories and the backups are kept.")}});
+             {WorkflowText::tr("The data directories, the kept copies and the backups stay.")},
+             false});
     return whole;
 }
 
@@ -203,19 +204,20 @@ OperationForecast DecommissionWorkflow::forecast(const Snapshot &all, const Plan
     seen.effects =
         QStringList{WorkflowText::tr("All clients are disconnected, and the cluster does not start again."),
                     WorkflowText::tr("The data directories, the backups and the files needed to read them stay.")};
+    seen.downtime = seen.effects.first();
     for (const Host &host : all.project.hosts) {
         if (!all.facts.contains(host.name))
-            seen.effects
-                << WorkflowText::tr(
-                       "%1 is unreachable, so its services stay enabled. Keep it powered off until it is reinstalled.")
-                       .arg(host.name);
+            seen.warn(
+                WorkflowText::tr(
+                    "%1 is unreachable, so its services stay enabled. Keep it powered off until it is reinstalled.")
+                    .arg(host.name));
     }
     PlanBuilder unused;
     const std::optional<PlanContext> context = learnContext(snapshot.project, snapshot.facts, snapshot.inputs, unused);
     if (context && hasLeaderToArchive(*context) && (skipsArchive_ || hasUnarchivedWal(*context)))
-        seen.effects << WorkflowText::tr("The latest transactions may be only in the data directory on %1, and not in "
-                                         "the backup repository.")
-                            .arg(context->leader->name);
+        seen.warn(WorkflowText::tr("The latest transactions may be only in the data directory on %1, and not in "
+                                   "the backup repository.")
+                      .arg(context->leader->name));
     return seen;
 }
 

@@ -48,10 +48,8 @@ Result<> checkRemovalOrder(const Project &project, const RemovalOrder &order)
 Result<> checkRemainingProject(const Project &after, const Host &host)
 {
     if (after.withRole(Role::Postgres).empty())
-        return fail(removalRefused(
-            WorkflowText::tr("cannot remove %1: it is the only PostgreSQL host").arg(host.name),
-            WorkflowText::tr("To shut the cluster down, use howdahctl decommission (desktop app: Maintenance > "
-                             "Decommission cluster).")));
+        return fail(removalRefused(WorkflowText::tr("cannot remove %1: it is the only PostgreSQL host").arg(host.name),
+                                   WorkflowText::tr("To shut the cluster down, use howdahctl decommission.")));
     for (const Finding &finding : validate(after)) {
         if (finding.severity != Severity::Problem)
             continue;

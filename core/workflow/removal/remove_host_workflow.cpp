@@ -57,6 +57,10 @@ OperationForecast RemoveHostWorkflow::forecast(const Snapshot &snapshot, const P
     OperationForecast seen = Workflow::forecast(snapshot, plan);
     seen.title = WorkflowText::tr("Remove %1 from cluster %2").arg(order_.host, snapshot.project.cluster);
     seen.effects = removalEffects(snapshot.project, order_, snapshot.facts);
+    seen.warnings = seen.effects;
+    if (const Host *host = snapshot.project.findHost(order_.host);
+        host != nullptr && (host->has(Role::Postgres) || host->has(Role::Haproxy)))
+        seen.downtime = WorkflowText::tr("The clients of %1 are disconnected").arg(host->name);
     return seen;
 }
 

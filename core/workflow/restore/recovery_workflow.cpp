@@ -87,8 +87,7 @@ Outcome outcomeOf(const RecoveryResult &result)
     for (const QString &kept : result.kept)
         outcome.details << WorkflowText::tr("kept: %1").arg(kept);
     if (result.isOnlyCopy)
-        outcome.details << WorkflowText::tr(
-            "To open or remove the copy, use howdahctl copies, or Backups > Kept copies in the desktop app.");
+        outcome.details << WorkflowText::tr("To open or remove the copy, use howdahctl copies.");
     if (result.after.leader.isEmpty() || !result.open.isEmpty())
         outcome.error = {ErrorKind::NotConverged,
                          result.after.leader.isEmpty()
@@ -162,7 +161,7 @@ OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Pla
 {
     OperationForecast seen = picture(snapshot).forecast;
     if (restore_ && std::ranges::any_of(plan.steps, &Step::uninterruptible))
-        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
+        seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
     return seen;
 }
 

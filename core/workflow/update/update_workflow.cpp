@@ -46,8 +46,10 @@ Result<> refreshPackageLists(ClusterSession &session, const std::stop_token &sto
 OperationForecast UpdateWorkflow::forecast(const Snapshot &snapshot, const Plan &plan) const
 {
     OperationForecast seen = ConvergingWorkflow::forecast(snapshot, plan);
-    if (!plan.steps.empty())
-        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
+    if (plan.steps.empty())
+        return seen;
+    seen.downtime = WorkflowText::tr("Writes stop for a few seconds if the leader or a load balancer must restart");
+    seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
     return seen;
 }
 

@@ -28,12 +28,13 @@ QString clientEffect(const Snapshot &snapshot, const UpgradeReport &report)
     return WorkflowText::tr("All clients are disconnected.");
 }
 
-QStringList keptDataEffects(const Snapshot &snapshot, const UpgradeState &state)
+void addKeptDataEffects(OperationForecast &seen, const Snapshot &snapshot, const UpgradeState &state)
 {
     QStringList keepers = memberNames(snapshot.project);
     keepers.removeIf([&](const QString &member) { return state.linked.contains(member); });
-    QStringList lines{WorkflowText::tr("The PostgreSQL %1 data is kept on %2 for a rollback, until you remove it.")
-                          .arg(QString::number(state.from), listOfMembers(keepers))};
+    seen.effects << WorkflowText::tr("The PostgreSQL %1 data is kept on %2 for a rollback, until you remove it.")
+                        .arg(QString::number(state.from), listOfMembers(keepers));
+    QStringList lines;
     if (!state.rebuilt.isEmpty())
         lines << WorkflowText::tr("The filesystems have no reflinks, so %1 is not upgraded. It is reinitialized "
                                   "afterwards, if its disks can hold the data twice; otherwise it stays stopped.")
@@ -44,7 +45,7 @@ QStringList keptDataEffects(const Snapshot &snapshot, const UpgradeState &state)
                      .arg(state.leader);
     if (state.linked.contains(state.leader))
         lines << WorkflowText::tr("A replica's data has no rows of unlogged tables, so a rollback would empty them.");
-    return lines;
+    seen.warn(lines);
 }
 
 } // namespace
@@ -55,29 +56,37 @@ bool holdsClients(const Snapshot &snapshot, const UpgradeReport &report)
            && *report.downtimeSeconds * 13 / 10 + poolerPauseWait.count() <= poolerPauseLimit.count();
 }
 
-QStringList upgradeEffects(const Snapshot &snapshot, const UpgradeState &state, const UpgradeReport &report)
+void addUpgradeEffects(OperationForecast &seen, const Snapshot &snapshot, const UpgradeState &state,
+                       const UpgradeReport &report)
 {
-    QStringList lines{WorkflowText::tr("PostgreSQL is stopped on all members while pg_upgrade runs on %1. If "
-                                       "pg_upgrade fails, PostgreSQL %2 is started again.")
-                          .arg(state.leader)
-                          .arg(state.from)};
-    lines << report.estimates() << clientEffect(snapshot, report) << keptDataEffects(snapshot, state);
-    lines << logicalEffectsOfUpgrade(clusterStatus(snapshot.project, snapshot.facts).logical, keepsLogicalSlots(state));
+    QStringList &lines = seen.effects;
+    lines << WorkflowText::tr("PostgreSQL is stopped on all members while pg_upgrade runs on %1. If "
+                              "pg_upgrade fails, PostgreSQL %2 is started again.")
+                 .arg(state.leader)
+                 .arg(state.from);
+    lines << report.estimates() << clientEffect(snapshot, report);
+    seen.downtime = (report.estimates().mid(0, 1) << clientEffect(snapshot, report)).join(QLatin1Char(' '));
+    addKeptDataEffects(seen, snapshot, state);
+    seen.warn(
+        logicalEffectsOfUpgrade(clusterStatus(snapshot.project, snapshot.facts).logical, keepsLogicalSlots(state)));
     lines << WorkflowText::tr("The statistics are then refreshed, the extensions are updated, and the project gets "
                               "version %1.")
                  .arg(state.to);
     if (snapshot.project.backup.type != RepositoryType::None)
         lines << WorkflowText::tr("A full backup is taken. Earlier backups can then be restored only as a copy.");
-    return lines;
 }
 
 std::vector<Loss> upgradeLosses(const Snapshot &snapshot, const UpgradeState &state, const UpgradeReport &report)
 {
     std::vector<Loss> losses{
-        {WorkflowText::tr("transactions that are still open when %1 is stopped").arg(snapshot.project.cluster)}};
+        {WorkflowText::tr("transactions that are still open when %1 is stopped").arg(snapshot.project.cluster),
+         {},
+         false}};
     if (!state.linked.isEmpty())
         losses.push_back({WorkflowText::tr("the PostgreSQL %1 data directory on %2, whose files the new version uses")
-                              .arg(QString::number(state.from), listOfMembers(state.linked))});
+                              .arg(QString::number(state.from), listOfMembers(state.linked)),
+                          {},
+                          false});
     for (const UpgradeFinding &finding : report.findings) {
         if (finding.code == QLatin1String("lost-slot"))
             losses.push_back(
@@ -87,27 +96,29 @@ std::vector<Loss> upgradeLosses(const Snapshot &snapshot, const UpgradeState &st
     return losses;
 }
 
-QStringList rollbackEffects(const Snapshot &snapshot, const Rollback &rollback)
+void addRollbackEffects(OperationForecast &seen, const Snapshot &snapshot, const Rollback &rollback)
 {
     const UpgradeState &state = rollback.state;
-    QStringList lines{
-        WorkflowText::tr("PostgreSQL is stopped on all members, and %1 becomes the leader with the data as of %2.")
-            .arg(state.leader, momentText(rollback.stopped)),
-        WorkflowText::tr("The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with "
-                         "howdahctl copies.")
-            .arg(state.from)};
+    seen.downtime = WorkflowText::tr("All clients are disconnected.");
+    QStringList &lines = seen.effects;
+    lines << WorkflowText::tr("PostgreSQL is stopped on all members, and %1 becomes the leader with the data as of %2.")
+                 .arg(state.leader, momentText(rollback.stopped))
+          << WorkflowText::tr(
+                 "The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with "
+                 "howdahctl copies.")
+                 .arg(state.from);
     if (!state.rebuilt.isEmpty())
         lines << WorkflowText::tr("These members have no data from before the upgrade, and are reinitialized: %1.")
                      .arg(listOfMembers(state.rebuilt));
-    lines << logicalEffectsOfRestore(clusterStatus(snapshot.project, snapshot.facts).logical);
+    seen.warn(logicalEffectsOfRestore(clusterStatus(snapshot.project, snapshot.facts).logical));
     if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
-        lines << WorkflowText::tr(
-            "Writes are blocked until a replica is available, because synchronous mode is strict.");
+        seen.warn(
+            WorkflowText::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));
     if (snapshot.project.backup.type != RepositoryType::None)
         lines << WorkflowText::tr("A full backup is taken. Earlier backups can then be restored only as a copy.");
-    return lines << WorkflowText::tr("The project gets version %1. If you have deployed changes to roles or "
-                                     "databases since the upgrade, deploy again afterwards.")
-                        .arg(state.to);
+    lines << WorkflowText::tr("The project gets version %1. If you have deployed changes to roles or "
+                              "databases since the upgrade, deploy again afterwards.")
+                 .arg(state.to);
 }
 
 std::vector<Loss> rollbackLosses(const Snapshot &snapshot, const Rollback &rollback)

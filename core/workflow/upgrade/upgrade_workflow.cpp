@@ -157,24 +157,25 @@ OperationForecast UpgradeWorkflow::forecast(const Snapshot &snapshot, const Plan
     };
     seen.title = titled(state.isRollback ? WorkflowText::tr("Roll back cluster %1 from PostgreSQL %2 to %3")
                                          : WorkflowText::tr("Upgrade cluster %1 from PostgreSQL %2 to %3"));
+    if (state.phase < UpgradeState::Phase::Serving)
+        seen.downtime = WorkflowText::tr("Clients may be unable to connect until this run has ended");
     switch (course->kind) {
     case Course::Kind::Upgrade:
-        seen.effects = upgradeEffects(snapshot, state, order_.checked.value_or(UpgradeReport()));
+        addUpgradeEffects(seen, snapshot, state, order_.checked.value_or(UpgradeReport()));
         break;
-    case Course::Kind::Rollback: seen.effects = rollbackEffects(snapshot, course->rollback); break;
+    case Course::Kind::Rollback: addRollbackEffects(seen, snapshot, course->rollback); break;
     case Course::Kind::Revert:
         seen.title = titled(WorkflowText::tr("Return cluster %1 to PostgreSQL %2 after the interrupted upgrade to %3"));
-        seen.effects << WorkflowText::tr("The upgrade had not changed any data directory. The members are started "
-                                         "again, and you can then repeat the upgrade.");
+        seen.warn(WorkflowText::tr("The upgrade had not changed any data directory. The members are started "
+                                   "again, and you can then repeat the upgrade."));
         break;
     case Course::Kind::Continue:
-        seen.effects << WorkflowText::tr(
-            "An earlier run has passed its point of no return. Its remaining steps are run.");
+        seen.warn(WorkflowText::tr("An earlier run has passed its point of no return. Its remaining steps are run."));
         break;
     case Course::Kind::Nothing: break;
     }
     if (course->kind == Course::Kind::Upgrade || course->kind == Course::Kind::Rollback)
-        seen.effects += leaderStopDelays(snapshot.project, snapshot.facts);
+        seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
     return seen;
 }
 
@@ -236,7 +237,7 @@ Outcome UpgradeWorkflow::conclude(const Prepared &prepared, const Course &course
         for (const QString &location : keptLocations(prepared, state))
             outcome.details << WorkflowText::tr("kept: %1").arg(location);
         outcome.details << WorkflowText::tr("To see the space that the kept data takes, or to remove it, use "
-                                            "howdahctl copies, or Backups > Kept copies in the desktop app.");
+                                            "howdahctl copies.");
         outcome.details << WorkflowText::tr(
             "A recovery kit from before this run has the other version; save a new one.");
     }

@@ -76,17 +76,17 @@ class Board:
         self.person.press(action)
 
     def carry_out(self, button, seconds=90):
-        """Presses the button of the dialog that says what is done, waits for the honest end, closes. Returns what the end said."""
+        """Presses the dialog's action button, and returns the result that the Operations panel shows."""
         dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
+        title = plain(dialog.name)
         self.person.press(button)
-        # A host's log pane says "Done" as soon as that host has finished its own steps.
-        ends = ("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed", "Patroni rejected the request",
-                "The command failed on the host")
+        self.await_that("the dialog closes", lambda: self.person.look((pyatspi.ROLE_DIALOG,), title) is None, 20)
+        panel = self.person.search(lambda node: plain(node.name) == "Operations" and node.getRole() not in BUTTON, "the Operations panel")
         for _ in looks(seconds):
-            said = next((plain(node.name) for node in self.person.walk(dialog)
-                         if plain(node.name).startswith(ends) and node.getRole() not in BUTTON and showing(node)), None)
+            said = next((plain(node.name) for node in self.person.walk(panel)
+                         if plain(node.name).startswith(("Done after", "Done:", "Scheduled", "Not confirmed")) and showing(node)), None)
             if said:
-                self.person.press("Close")
+                self.person.press("Close the Operations panel")
                 return said
         raise Lost(f"\"{button}\" came to no end within {seconds} s:\n{self.person.screen()}")
 

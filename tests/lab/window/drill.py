@@ -8,7 +8,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from person import FIELD, Lost, Person, fail  # noqa: E402
+from person import Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -19,11 +19,8 @@ def main(howdah, work, project, secrets, known_hosts, cluster):
         person.press("Monitor")
         person.await_text("streaming", 120)
         person.menu("Cluster", "Failover drill…")
-        person.await_text("A test client on", 60)
-        field = person.find(FIELD, "Type the cluster name", exact=False)
-        person.click(field)
-        person.focus(field)
-        person.type(cluster)
+        person.await_step("A test client on", 60)
+        person.confirm(cluster)
         person.picture(program.work / "preview.png")
         person.press("Start drill")
         person.await_text("rows lost 0", 500)

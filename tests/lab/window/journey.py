@@ -182,7 +182,7 @@ class Journey:
         p.write("Passphrase", PASSPHRASE)
         p.press("Unlock")
         p.await_text(HEALTHY, 60)
-        self.tell("opened again from the list of recent projects: on Monitor, as it runs")
+        self.tell("opened again from the table of all clusters: on Monitor, as it runs")
         p.press("Set up")
         p.select("Review, ")
         p.await_text("No changes: cluster journey", 60)
@@ -205,6 +205,12 @@ class Journey:
         p.await_text(HEALTHY, 60)
         self.tell(f"switched over from {old} to {new}")
 
+    def await_deployment(self, seconds):
+        """On a running cluster, it appears in Monitor's Operations panel."""
+        self.person.find(BUTTON, "Stop…")
+        self.person.await_text("journey is running and verified", seconds)
+        self.person.press("Close the Operations panel")
+
     def deploy_new_host(self, name, *changes):
         """From the open Add replica or Replace host dialog to a healthy cluster."""
         p = self.person
@@ -218,8 +224,7 @@ class Journey:
         p.picture(self.work / f"{name}-review.png")
         p.press("Deploy…")
         p.press("Deploy now")
-        p.await_text("Deploy, running", 15)
-        p.await_text(DEPLOYED, 300)
+        self.await_deployment(300)
         self.witness.members.append(name)
         self.witness.await_list(f"{name} streams", lambda rows: rows.get(name, {}).get("State") == "streaming")
         counts = {host: self.sql(host, "select count(*) from orders") for host in self.witness.members}
@@ -227,7 +232,6 @@ class Journey:
             raise Lost(f"the members have these row counts instead of 1000: {counts}")
         if name not in self.project.read_text():
             raise Lost(f"the project file does not have {name}")
-        p.press("Monitor")
         p.await_text(HEALTHY, 60)
         Board(p).await_card(name, "streaming", 30)
 
@@ -247,7 +251,6 @@ class Journey:
         self.deploy_new_host("pg5", "Add replica pg5", f"Remove member {lost}")
         if "pg5" not in self.witness.etcd():
             raise Lost("etcd does not run on pg5")
-        p.press("Set up")
         self.tell(f"pg5 replaced the lost host {lost}, also in etcd, and every member has all rows")
 
     def rotate(self):
@@ -259,16 +262,15 @@ class Journey:
 
         p.menu("Maintenance", "Rotate passwords…")
         p.write("New value of postgres/rewind", NEW_PASSWORD)
-        p.press("Preview")
-        p.await_text("New values for postgres/superuser", 60)
+        p.await_step("New values for postgres/superuser", 60)
         p.picture(self.work / "rotation.png")
         if any(is_on(host) for host in witness.members):
             raise Lost("the preview changed a member")
         p.press("Rotate now")
-        p.await_text("Deploy, running", 15)
-        p.await_text(DEPLOYED, 180)
+        self.await_deployment(180)
         if not all(is_on(host) for host in witness.members):
             raise Lost("a member does not have the new password")
+        p.press("Set up")
         p.select("Review, ")
         p.await_text("No changes: cluster journey", 60)
         self.tell("the passwords were rotated, and the stored ones match the hosts")

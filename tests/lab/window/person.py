@@ -188,6 +188,15 @@ class Person:
         self.key("ctrl+a")
         self.type(text)
 
+    def confirm(self, name):
+        """Types the name that an operation's dialog asks for."""
+        self.write(f"Type {name} to confirm:", name)
+
+    def await_step(self, text, patience):
+        """Unfolds the steps in an operation's dialog."""
+        self.press("What will happen", patience=patience)
+        self.await_text(text, 10)
+
     def replace_text(self, node, text):
         """All of a long text at once: pasted rather than typed."""
         node.queryEditableText().setTextContents(text)

@@ -17,8 +17,7 @@ from program import Program  # noqa: E402
 def recover(person, board, work):
     person.press("Monitor", patience=40)
     person.menu("Cluster", "Recover…")
-    person.await_text("Planned steps", 40)
-    person.await_text("Start Patroni on", 5)
+    person.await_step("Start Patroni on", 40)
     person.picture(work / "recovery.png")
     said = board.carry_out("Recover", 240)
     if not said.startswith("Done"):

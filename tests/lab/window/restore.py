@@ -8,7 +8,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from person import FIELD, Lost, Person, fail  # noqa: E402
+from person import Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -21,8 +21,7 @@ def main(howdah, work, project, secrets, known_hosts, target, cluster):
         person.write("Target time", target)
         person.await_text("Space needed", 60)
         person.tick("Restore the cluster")
-        person.focus(person.find(FIELD, "You will lose", exact=False))
-        person.type(cluster)
+        person.confirm(cluster)
         person.picture(program.work / "preview.png")
         person.press("Restore")
         person.await_text("is the leader on timeline", 500)

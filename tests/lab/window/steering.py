@@ -36,7 +36,7 @@ class Steering:
         """A setting of Patroni's dynamic configuration, edited as text. Returns what it is now."""
         if self.has_setting(setting, value):
             value = str(int(value) + 1)  # of an earlier run
-        self.board.begin("Edit configuration…")
+        self.person.menu("Maintenance", "Edit Patroni configuration…")
         field = self.person.find(FIELD, "Configuration")
         text = self.person.value(field)
         line = next((one for one in text.splitlines() if one.strip().startswith(f"{setting}:")), None)
@@ -177,7 +177,7 @@ class Steering:
         self.board.begin("Failover…")
         new = self.dialog_button("Fail over to").split()[-1]
         self.person.tick(self.person.find(CHECK, "is shut down or isolated", exact=False).name.replace("&", ""))
-        self.person.write(f"Type the cluster name, {self.witness.cluster}, to confirm the failover:", self.witness.cluster)
+        self.person.confirm(self.witness.cluster)
         said = self.board.carry_out(f"Fail over to {new}")
         self.witness.await_list(f"{new} leads", lambda rows: rows[new]["Role"] == "Leader", without=(old,))
         self.board.await_leader(new, self.witness.members, 5)

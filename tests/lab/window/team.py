@@ -9,7 +9,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 from board import Board  # noqa: E402
-from person import FIELD, Lost, Person, fail  # noqa: E402
+from person import Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -65,8 +65,7 @@ def remove(person, program, project, secrets):
     program.start("--secrets", secrets, project)
     person.press("Set up")
     person.menu("Cluster", "Remove host…")
-    person.press("Preview")
-    person.await_text("remains an etcd member", 90)
+    person.await_step("remains an etcd member", 90)
     person.picture(program.work / "remove-preview.png")
     person.press("Remove host")
     person.await_text("is now only an etcd member", 300)
@@ -88,8 +87,7 @@ def replace(person, program, project, secrets, address):
     person.press("Deploy…")
     person.press("Deploy now")
     person.await_text("deploys the project without it", 400)
-    person.press("Preview")
-    person.await_text("pg4 becomes an etcd member in its place", 90)
+    person.await_step("pg4 becomes an etcd member in its place", 90)
     person.picture(program.work / "replace-removal.png")
     person.press("Remove host")
     person.await_text("was removed from cluster", 300)
@@ -102,7 +100,7 @@ def restart(person, program, project, secrets):
     person.await_text("pending restart", 90)
     person.picture(program.work / "restart-monitor.png")
     person.press("Rolling restart…")
-    person.await_text("Restart order:", 30)
+    person.await_step("Restart order:", 30)
     person.picture(program.work / "restart-preview.png")
     person.press("Restart")
     person.await_text("Done after", 240)
@@ -113,8 +111,7 @@ def decommission(person, program, project, secrets, cluster):
     person.press("Set up")
     person.menu("Maintenance", "Decommission cluster…")
     person.await_text("All clients are disconnected", 90)
-    person.focus(person.find(FIELD, "to confirm", exact=False))
-    person.type(cluster)
+    person.confirm(cluster)
     person.picture(program.work / "decommission-preview.png")
     person.press("Decommission")
     person.await_text("is decommissioned", 300)

@@ -27,14 +27,14 @@ def main(howdah, work, project, secrets, known_hosts):
     program.start("--secrets", secrets, project)
     try:
         person.menu("Maintenance", "Update packages…")
-        await_text(person, "Update order: lb1, pg2, pg3, pg1", 180)
+        await_text(person, "lb1, pg2, pg3, pg1", 180)
         person.tick("Also update all system packages, and reboot if required")
         person.write("Begin at", time.strftime("%H:%M:%S", time.localtime(time.time() + 45)))
         person.picture(program.work / "versions.png")
-        person.press("Steps and commands")
+        person.press("What will happen")
         person.picture(program.work / "steps.png")
         person.press("Schedule update")
-        person.await_text("Deploy, not started, scheduled", 20)
+        person.await_text("scheduled", 20)
         await_text(person, "is running and verified", 800)
     except Lost as error:
         fail(str(error))

@@ -8,7 +8,7 @@ import pathlib
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from person import FIELD, Lost, Person, fail  # noqa: E402
+from person import Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -20,17 +20,14 @@ def main(howdah, work, project, secrets, known_hosts, action, version):
         person.await_text("streaming", 120)
         person.menu("Maintenance", "Major upgrade…")
         if action == "upgrade":
-            person.press("Check")
-            person.await_text("clients are disconnected", 300)
-            person.press("Rehearse")
-            person.await_text("according to the rehearsal", 400)
+            for stage in ("Check", "Rehearse"):
+                person.press(stage)
+                person.press("Continue the upgrade…", patience=400)
+            person.await_text("according to the rehearsal", 60)
         else:
-            person.press("Roll back…")
+            person.tick("Rollback")
             person.await_text("All changes made to", 60)
-        field = person.find(FIELD, "Type the cluster name", exact=False)
-        person.click(field)
-        person.focus(field)
-        person.type(pathlib.Path(project).stem)
+        person.confirm(pathlib.Path(project).stem)
         person.picture(program.work / f"{action}-review.png")
         person.press("Upgrade" if action == "upgrade" else "Roll back")
         person.await_text(f"runs PostgreSQL {version}", 600)

@@ -1,5 +1,7 @@
 #include "ui/document/files/recent_project.h"
 
+#include "core/cluster/alerts/alert_rules.h"
+
 #include <QCoreApplication>
 #include <QFileInfo>
 #include <QLocale>
@@ -123,7 +125,10 @@ QJsonObject toJson(const SeenCluster &seen)
             {QStringLiteral("backup_type"), seen.backupType},
             {QStringLiteral("backup_ended"), timeText(seen.backupEnded)},
             {QStringLiteral("restorable_since"), timeText(seen.restorableSince)},
-            {QStringLiteral("versions"), QJsonArray::fromStringList(seen.versions)}};
+            {QStringLiteral("versions"), QJsonArray::fromStringList(seen.versions)},
+            {QStringLiteral("disk_percent"), seen.diskPercent ? QJsonValue(*seen.diskPercent) : QJsonValue()},
+            {QStringLiteral("restore_tested"), timeText(seen.restoreTested)},
+            {QStringLiteral("restore_test_failed"), seen.restoreTestFailed}};
 }
 
 SeenCluster seenFrom(const QJsonObject &object)
@@ -143,7 +148,27 @@ SeenCluster seenFrom(const QJsonObject &object)
     seen.backupEnded = timeFrom(object.value(QLatin1String("backup_ended")));
     seen.restorableSince = timeFrom(object.value(QLatin1String("restorable_since")));
     seen.versions = object.value(QLatin1String("versions")).toVariant().toStringList();
+    if (const QJsonValue disk = object.value(QLatin1String("disk_percent")); disk.isDouble())
+        seen.diskPercent = disk.toInt();
+    seen.restoreTested = timeFrom(object.value(QLatin1String("restore_tested")));
+    seen.restoreTestFailed = object.value(QLatin1String("restore_test_failed")).toBool();
     return seen;
+}
+
+void addDisksAndTests(SeenCluster &seen, const Project &project, const ClusterStatus &status, const ClusterFacts &facts)
+{
+    for (const Host &host : project.hosts) {
+        if (const std::optional<double> used = fullestDiskUsage(project, host, facts.value(host.name)))
+            seen.diskPercent = std::max(seen.diskPercent.value_or(0), qRound(*used * 100));
+    }
+    std::vector<QDateTime> passed; // an invalid time is the smallest
+    for (const RestoreTestStatus &tests : status.restoreTests) {
+        passed.push_back(tests.lastPassed ? tests.lastPassed->finished : QDateTime());
+        seen.restoreTestFailed =
+            seen.restoreTestFailed || (tests.last && tests.last->result == RestoreTestResult::Failed);
+    }
+    if (!passed.empty())
+        seen.restoreTested = std::ranges::min(passed);
 }
 
 } // namespace
@@ -187,8 +212,8 @@ RecentProject describeProject(const Project &project, const QString &path)
     return entry;
 }
 
-void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when,
-             const std::vector<Alert> &alerts)
+void observe(RecentProject &entry, const Project &project, const ClusterStatus &status, const ClusterFacts &facts,
+             const QDateTime &when, const std::vector<Alert> &alerts)
 {
     if (facts.isEmpty()) {
         observeNothing(entry, {}, when);
@@ -203,7 +228,7 @@ void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFac
 
     SeenCluster seen;
     for (const MemberStatus &member : status.members) {
-        seen.members.push_back({member.name, member.role, member.lag});
+        seen.members.push_back({member.name, member.role, member.behind()});
         seen.timeline = std::max(seen.timeline, member.timeline);
     }
     seen.etcdVoters = status.etcdVoters;
@@ -223,6 +248,7 @@ void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFac
         if (!patroni.isEmpty())
             seen.versions << QStringLiteral("Patroni %1").arg(patroni);
     }
+    addDisksAndTests(seen, project, status, facts);
     seen.versions.removeDuplicates();
     seen.versions.sort(Qt::CaseInsensitive);
     std::reverse(seen.versions.begin(), seen.versions.end());

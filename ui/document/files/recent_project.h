@@ -29,6 +29,9 @@ struct SeenCluster {
     QDateTime backupEnded;
     QDateTime restorableSince;
     QStringList versions;
+    std::optional<int> diskPercent{}; ///< of the fullest filesystem
+    QDateTime restoreTested{};        ///< when a restore test last passed in every repository, UTC
+    bool restoreTestFailed = false;   ///< the last one
     bool operator==(const SeenCluster &) const = default;
 };
 
@@ -70,8 +73,8 @@ inline constexpr int historyCells = 28;                 ///< seven days
 /// A project that was just opened or saved. `seen` and the history stay empty.
 [[nodiscard]] RecentProject describeProject(const Project &project, const QString &path);
 /// Takes over what a look at the cluster found.
-void observe(RecentProject &entry, const ClusterStatus &status, const ClusterFacts &facts, const QDateTime &when,
-             const std::vector<Alert> &alerts = {});
+void observe(RecentProject &entry, const Project &project, const ClusterStatus &status, const ClusterFacts &facts,
+             const QDateTime &when, const std::vector<Alert> &alerts = {});
 /// A look that reached no host.
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when);
 

@@ -1,6 +1,7 @@
 #include "ui/monitor/alerts/alert_model.h"
 
 #include "core/base/moment.h"
+#include "ui/document/tasks.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/text.h"
@@ -83,7 +84,7 @@ QVariant AlertModel::data(const QModelIndex &index, int role) const
     case wrapRole: return index.column() == Next || (index.column() == What && alert.cause.isEmpty());
     case Qt::ToolTipRole:
     case Qt::AccessibleDescriptionRole:
-        return QStringList{finding->text, alert.cause, sinceText(alert), alert.next}
+        return QStringList{finding->text, alert.cause, sinceText(alert), withTaskNames(alert.next)}
             .filter(QRegularExpression(QStringLiteral(".")))
             .join(QLatin1Char('\n'));
     case Qt::DisplayRole: break;
@@ -92,7 +93,7 @@ QVariant AlertModel::data(const QModelIndex &index, int role) const
     switch (index.column()) {
     case What: return finding->text;
     case Since: return sinceText(alert);
-    case Next: return alert.next;
+    case Next: return withTaskNames(alert.next);
     default: return {};
     }
 }

@@ -47,6 +47,15 @@ QString resumeText(const Alert &alert)
                                           : Words::tr("Resume upgrade…");
 }
 
+std::optional<Task> taskFor(const Alert &alert)
+{
+    const AlertAction action = definitionOf(alert.kind).action;
+    const std::vector<Task> tasks = tasksIn(alert.next);
+    if (alert.isExpected || tasks.empty() || (action != AlertAction::None && action != AlertAction::Logs))
+        return std::nullopt;
+    return tasks.front();
+}
+
 bool isResolvedByResume(const Alert &alert, const ClusterStatus &status)
 {
     const auto isStopped = [&](const MemberStatus &member) {

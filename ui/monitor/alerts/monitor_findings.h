@@ -1,5 +1,6 @@
 #pragma once
 
+#include "ui/document/tasks.h"
 #include "ui/monitor/topology/cluster_picture.h"
 
 namespace howdah::ui {
@@ -12,5 +13,8 @@ namespace howdah::ui {
 
 /// Is the pause the cause of this alert? Patroni starts no stopped PostgreSQL while the cluster is paused.
 [[nodiscard]] bool isResolvedByResume(const Alert &alert, const ClusterStatus &status);
+
+/// The task that the advice names, if the alert has no more specific action than showing logs.
+[[nodiscard]] std::optional<Task> taskFor(const Alert &alert);
 
 } // namespace howdah::ui

@@ -53,6 +53,8 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
 
 QString wayOutText(const Alert &alert)
 {
+    if (const std::optional<Task> task = taskFor(alert))
+        return task->title + u'…';
     switch (alert.isExpected ? AlertAction::None : definitionOf(alert.kind).action) {
     case AlertAction::Logs:
         return alert.host.isEmpty() ? WatchPanel::tr("Show logs") : WatchPanel::tr("Logs of %1").arg(alert.host);

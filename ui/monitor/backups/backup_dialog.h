@@ -1,39 +1,23 @@
 #pragma once
 
-#include "ui/monitor/operations/operation_run.h"
-
-#include <QDialog>
+#include "ui/monitor/operations/workflow_dialog.h"
 
 class QComboBox;
-class QPushButton;
-class QStackedWidget;
 
 namespace howdah::ui {
 
-class OperationProgress;
-
-/// A backup now, of a type that is chosen here; it goes on when the dialog is closed.
-class BackupDialog final : public QDialog {
+/// Takes a backup now.
+class BackupDialog final : public WorkflowDialog {
     Q_OBJECT
 
 public:
     explicit BackupDialog(Workspace &workspace, QWidget *parent = nullptr);
 
-    void reject() override;
+    void replan() override;
 
 private:
-    [[nodiscard]] Prepared preview() const;
-    void carryOut();
-
-    Workspace &workspace_;
-    OperationRun run_;
-    QStackedWidget *stack_;
     QComboBox *type_;
     QComboBox *repository_;
-    OperationProgress *progress_;
-    QPushButton *commands_;
-    QPushButton *cancel_;
-    QPushButton *action_;
 };
 
 } // namespace howdah::ui

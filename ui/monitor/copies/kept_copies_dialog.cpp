@@ -5,8 +5,7 @@
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/monitor/close_behind.h"
-#include "ui/monitor/operations/operation_progress.h"
-#include "ui/widgets/forms/type_to_confirm.h"
+#include "ui/monitor/operations/workflow_dialog.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
@@ -14,26 +13,37 @@
 #include <QClipboard>
 #include <QGuiApplication>
 #include <QHeaderView>
-#include <QLineEdit>
 #include <QPushButton>
-#include <QStackedWidget>
 #include <QTreeWidget>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
 
-KeptCopiesDialog::KeptCopiesDialog(Workspace &workspace, bool readOnly, QWidget *parent)
+namespace {
+
+class CopyRemovalDialog final : public WorkflowDialog {
+public:
+    CopyRemovalDialog(Workspace &workspace, ComparedPlan plan, QWidget *parent)
+        : WorkflowDialog(workspace,
+                         {KeptCopiesDialog::tr("Remove a kept copy"), QStringLiteral("kept-copies.md"),
+                          KeptCopiesDialog::tr("Remove permanently"), plan.forecast.title},
+                         Source::Snapshot, parent)
+    {
+        setPlan(std::move(plan));
+    }
+
+    void replan() override { refresh(); } // it has no inputs
+};
+
+} // namespace
+
+KeptCopiesDialog::KeptCopiesDialog(Workspace &workspace, QWidget *parent)
     : QDialog(parent),
       workspace_(workspace),
-      readOnly_(readOnly),
-      run_(workspace),
-      stack_(new QStackedWidget),
       status_(textLabel()),
       table_(new QTreeWidget),
       problem_(new InlineQuestion(Tone::Warn)),
       connection_(new InlineQuestion(Tone::Ok)),
-      confirm_(new TypeToConfirm({}, tr("Remove permanently"))),
-      progress_(new OperationProgress(run_)),
       open_(new QPushButton(tr("&Open"))),
       stop_(new QPushButton(tr("&Stop server"))),
       remove_(new QPushButton(tr("Re&move…"))),
@@ -44,8 +54,6 @@ KeptCopiesDialog::KeptCopiesDialog(Workspace &workspace, bool readOnly, QWidget 
     setAttribute(Qt::WA_DeleteOnClose);
     setWindowTitle(tr("Kept copies: %1").arg(workspace.monitor.project().cluster));
     resizeWithinScreen(*this, 940, 480);
-    stack_->addWidget(makeListPage());
-    stack_->addWidget(progress_);
     auto *close = new QPushButton(tr("Close"));
     close->setDefault(true);
     reload_->setAutoDefault(false);
@@ -57,7 +65,7 @@ KeptCopiesDialog::KeptCopiesDialog(Workspace &workspace, bool readOnly, QWidget 
     layout->setContentsMargins(18, 14, 18, 12);
     layout->setSpacing(12);
     layout->addWidget(new QuestionStack(workspace.interaction));
-    layout->addWidget(stack_, 1);
+    layout->addWidget(makeListPage(), 1);
     layout->addLayout(footer);
 
     connect(close, &QPushButton::clicked, this, &KeptCopiesDialog::reject);
@@ -65,9 +73,7 @@ KeptCopiesDialog::KeptCopiesDialog(Workspace &workspace, bool readOnly, QWidget 
     connect(open_, &QPushButton::clicked, this, [this] { request(Action::Open); });
     connect(stop_, &QPushButton::clicked, this, [this] { request(Action::Close); });
     connect(remove_, &QPushButton::clicked, this, [this] { request(Action::Remove); });
-    connect(confirm_, &TypeToConfirm::confirmed, this, [this] { start(Action::Remove); });
-    connect(table_, &QTreeWidget::currentItemChanged, &run_, [this] { showSelected(); });
-    connect(&run_, &OperationRun::endChanged, this, &KeptCopiesDialog::showEnd);
+    connect(table_, &QTreeWidget::currentItemChanged, &reading_, [this] { showSelected(); });
     showSelected();
 }
 
@@ -81,7 +87,6 @@ QWidget *KeptCopiesDialog::makeListPage()
     table_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     table_->header()->setSectionResizeMode(1, QHeaderView::Stretch);
     open_->setToolTip(tr("Start a read-only server on the copy for %1 hours").arg(KeptCopyWorkflow::defaultHours));
-    confirm_->setProperty("changesHosts", true);
     QPushButton *copyCommand = connection_->addButton(tr("Cop&y command"));
     copyCommand->setAutoDefault(false);
     connect(copyCommand, &QPushButton::clicked, this, [this] {
@@ -105,15 +110,13 @@ QWidget *KeptCopiesDialog::makeListPage()
     buttons->addStretch(1);
     column->addWidget(connection_);
     column->addWidget(problem_);
-    column->addWidget(confirm_);
     return page;
 }
 
 void KeptCopiesDialog::reload()
 {
-    if (reading_.isRunning() || run_.isRunning())
+    if (reading_.isRunning() || isAwaiting_)
         return;
-    stack_->setCurrentIndex(0);
     status_->setText(tr("Reading the members…"));
     reload_->setEnabled(false);
     const ClusterSession::Options access{workspace_.access().connect, workspace_.access().knownHostsFile};
@@ -162,24 +165,24 @@ const KeptCopy *KeptCopiesDialog::selected() const
     return row < list_.copies.size() ? &list_.copies[row] : nullptr;
 }
 
-Prepared KeptCopiesDialog::preview(Action action, const KeptCopy &copy) const
+ComparedPlan KeptCopiesDialog::preview(Action action, const KeptCopy &copy) const
 {
     Snapshot snapshot = monitorSnapshot(workspace_);
     snapshot.facts = list_.facts;
     snapshot.failures = list_.failures;
-    return planWorkflow(KeptCopyWorkflow(action, copy), std::move(snapshot));
+    const auto workflow = std::make_shared<KeptCopyWorkflow>(action, copy);
+    return {planWorkflow(*workflow, std::move(snapshot)), workflow};
 }
 
 void KeptCopiesDialog::showSelected()
 {
     const KeptCopy *copy = selected();
     const bool isOpen = copy != nullptr && copy->state == KeptCopy::State::Open;
-    const bool canAct = copy != nullptr && !readOnly_ && !reading_.isRunning();
+    const bool canAct = copy != nullptr && !workspace_.isReadOnly() && !reading_.isRunning() && !isAwaiting_;
     open_->setEnabled(canAct && !isOpen);
     stop_->setEnabled(canAct && isOpen);
     remove_->setEnabled(canAct && !isOpen);
     problem_->hide();
-    confirm_->hide();
     connection_->setVisible(isOpen);
     if (isOpen) {
         connection_->setHeadline(tr("To connect, run on %1:").arg(copy->host));
@@ -189,8 +192,7 @@ void KeptCopiesDialog::showSelected()
 
 void KeptCopiesDialog::showProblem(const Error &error)
 {
-    problem_->setHeadline(sentence(workspace_.monitor.project(), error.what));
-    problem_->setDetail(error.hint);
+    showErrorIn(*problem_, workspace_.monitor.project(), error);
     problem_->show();
 }
 
@@ -199,51 +201,39 @@ void KeptCopiesDialog::request(Action action)
     const KeptCopy *copy = selected();
     if (copy == nullptr)
         return;
-    const OperationForecast forecast = preview(action, *copy).forecast;
-    if (forecast.refused) {
-        showProblem(*forecast.refused);
-    } else if (forecast.peril.isNone()) {
-        start(action);
+    ComparedPlan plan = preview(action, *copy);
+    if (plan.forecast.refused) {
+        showProblem(*plan.forecast.refused);
+    } else if (plan.forecast.peril.isNone()) {
+        await(&OperationRun::launch(workspace_, std::move(plan)));
     } else {
-        confirm_->setPrompt(
-            tr("You will lose %1. Type %2 to confirm:").arg(forecast.peril.losses.front().what, forecast.peril.name));
-        confirm_->setExpected(forecast.peril.name);
-        confirm_->show();
-        confirm_->findChild<QLineEdit *>()->setFocus();
+        auto *dialog = new CopyRemovalDialog(workspace_, std::move(plan), this);
+        connect(dialog, &WorkflowDialog::started, this, &KeptCopiesDialog::await);
+        dialog->open();
     }
 }
 
-void KeptCopiesDialog::start(Action action)
+/// The list stays open, because it has the command that connects to an opened copy. A failure is shown in the Operations panel.
+void KeptCopiesDialog::await(Run *run)
 {
-    const KeptCopy *copy = selected();
-    if (copy == nullptr || readOnly_ || run_.isRunning())
-        return;
-    Prepared reviewed = preview(action, *copy);
-    const Result<Consent> consent = Consent::typed(reviewed.forecast.peril, confirm_->typed());
-    if (!consent)
-        return;
-    progress_->begin(reviewed.forecast.title, OperationProgress::Logs::Folded);
-    stack_->setCurrentIndex(1);
-    reload_->setEnabled(false);
-    run_.recover(std::make_shared<KeptCopyWorkflow>(action, *copy), std::move(reviewed), *consent);
-}
-
-/// A failure stays on the screen until the user refreshes the list.
-void KeptCopiesDialog::showEnd()
-{
-    reload_->setEnabled(true);
-    if (isVisible() && run_.end() && run_.end()->kind == OperationEnd::Kind::Done)
-        reload();
+    isAwaiting_ = true;
+    status_->setText(tr("In progress: %1").arg(run->title()));
+    showSelected();
+    connect(run, &Run::finished, this, [this, run] {
+        isAwaiting_ = false;
+        if (run->end().value_or(RunEnd()).hasSucceeded()) {
+            reload();
+            return;
+        }
+        Q_EMIT workspace_.operations.showRequested(run);
+        reject();
+    });
 }
 
 void KeptCopiesDialog::reject()
 {
-    if (reading_.isRunning()) {
-        reading_.requestStop();
-        closeBehind(reading_, *this);
-    } else {
-        run_.closeFor(*this);
-    }
+    reading_.requestStop();
+    closeBehind(reading_, *this);
 }
 
 } // namespace howdah::ui

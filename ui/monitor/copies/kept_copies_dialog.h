@@ -7,50 +7,42 @@
 
 class QLabel;
 class QPushButton;
-class QStackedWidget;
 class QTreeWidget;
 
 namespace howdah::ui {
 
 class InlineQuestion;
-class OperationProgress;
-class TypeToConfirm;
 
 /// Lists the data directories that are kept on the members, and opens, closes or removes one.
 class KeptCopiesDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    KeptCopiesDialog(Workspace &workspace, bool readOnly, QWidget *parent = nullptr);
+    explicit KeptCopiesDialog(Workspace &workspace, QWidget *parent = nullptr);
 
     /// Reads the members in the background, then shows the list.
     void reload();
     void setCopies(KeptCopies list);
-    void reject() override; ///< a run continues in the background
+    void reject() override;
 
 private:
     using Action = KeptCopyWorkflow::Action;
 
     [[nodiscard]] QWidget *makeListPage();
     [[nodiscard]] const KeptCopy *selected() const;
-    [[nodiscard]] Prepared preview(Action action, const KeptCopy &copy) const;
+    [[nodiscard]] ComparedPlan preview(Action action, const KeptCopy &copy) const;
     void showSelected();
     void showProblem(const Error &error);
     void request(Action action);
-    void start(Action action);
-    void showEnd();
+    void await(Run *run);
 
     Workspace &workspace_;
-    const bool readOnly_;
     KeptCopies list_;
-    OperationRun run_;
-    QStackedWidget *stack_;
+    bool isAwaiting_ = false; ///< the end of a run on a copy
     QLabel *status_;
     QTreeWidget *table_;
     InlineQuestion *problem_;
     InlineQuestion *connection_;
-    TypeToConfirm *confirm_;
-    OperationProgress *progress_;
     QPushButton *open_;
     QPushButton *stop_;
     QPushButton *remove_;

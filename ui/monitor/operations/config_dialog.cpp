@@ -6,12 +6,12 @@
 #include "core/cluster/config/dynamic_config.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/viewers/find_field.h"
 #include "ui/widgets/viewers/syntax.h"
 
 #include <QCheckBox>
+#include <QFormLayout>
 #include <QHBoxLayout>
 #include <QPlainTextEdit>
 #include <QSyntaxHighlighter>
@@ -79,20 +79,22 @@ std::optional<QJsonObject> dynamicConfigOf(const ClusterMonitor &monitor)
 }
 
 ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
-    : OperationDialog(workspace, PatchConfig{}, tr("&Apply"), parent),
+    : OperationDialog(workspace,
+                      {tr("Patroni configuration"),
+                       QStringLiteral("maintenance.md"),
+                       {},
+                       tr("Changes Patroni’s dynamic configuration in etcd directly, without a deployment.")},
+                      parent),
       before_(dynamicConfigOf(workspace.monitor).value_or(QJsonObject())),
       editor_(new QPlainTextEdit),
       changes_(new QPlainTextEdit),
       take_(new QCheckBox(tr("Also update the &project, so that the next deployment does not revert this change")))
 {
-    setWindowTitle(tr("Configuration: %1").arg(workspace.monitor.project().cluster));
-    resizeWithinScreen(*this, 940, 620);
-    setHeadline(tr("Dynamic configuration of %1").arg(workspace.monitor.project().cluster),
-                tr("Stored in etcd and shared by all members. Changes are sent only when you click “Apply”."));
+    resize(940, 0);
     for (QPlainTextEdit *text : {editor_, changes_}) {
         text->setFont(codeFont());
         text->setLineWrapMode(QPlainTextEdit::NoWrap);
-        text->setMinimumHeight(220);
+        text->setMinimumHeight(280);
     }
     editor_->setAccessibleName(tr("Configuration"));
     editor_->setTabChangesFocus(true);
@@ -116,17 +118,9 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
     };
     column(tr("Configuration"), editor_)->addWidget(new FindField(*editor_));
     column(tr("Pending changes"), changes_);
-    above()->addLayout(row, 1);
-    // The texts take what the dialog has to give.
-    static_cast<QVBoxLayout *>(above()->parentWidget()->layout())->setStretchFactor(above(), 1000);
+    inputs()->addRow(row);
     take_->setChecked(true);
-    below()->addWidget(take_);
-    connect(&run(), &OperationRun::endChanged, this, &ConfigDialog::takeIntoDesign);
-    connect(&run(), &OperationRun::endChanged, this, [this] {
-        if (run().end() && run().end()->kind == OperationEnd::Kind::Done
-            && !configEffect(std::get<PatchConfig>(operation()).changes).restart.isEmpty())
-            offerFollowUp(tr("&Rolling restart…"));
-    });
+    inputs()->addRow(take_);
     connect(editor_, &QPlainTextEdit::textChanged, this, &ConfigDialog::read);
     read();
 }
@@ -139,20 +133,27 @@ void ConfigDialog::read()
     setOperation(PatchConfig{after ? mergePatch(before_, *after) : QJsonObject()}, tr("&Apply"));
 }
 
-void ConfigDialog::takeIntoDesign()
+bool ConfigDialog::requiresRestart() const
 {
-    const auto *patch = std::get_if<PatchConfig>(&operation());
-    if (patch == nullptr || !take_->isChecked() || !run().end() || run().end()->kind != OperationEnd::Kind::Done)
-        return;
-    const Result<QJsonObject> after = configFromText(editor_->toPlainText(), before_);
-    Project taken = workspace().document.project();
-    takeIntoProject(taken, patch->changes, after.value_or(QJsonObject()));
-    if (taken != workspace().document.project())
-        workspace().document.edit(tr("Copy the configuration into the project"), {},
-                                  [&](Project &project) { project = taken; });
+    return !configEffect(std::get<PatchConfig>(operation()).changes).restart.isEmpty();
 }
 
-void ConfigDialog::follow()
+Run *ConfigDialog::start(ComparedPlan plan, const Consent &consent)
+{
+    Run *run = OperationDialog::start(std::move(plan), consent);
+    if (!take_->isChecked())
+        return run;
+    connect(run, &Run::finished, run,
+            [run, &owner = workspace(), changes = std::get<PatchConfig>(operation()).changes,
+             after = configFromText(editor_->toPlainText(), before_).value_or(QJsonObject())] {
+                if (run->end().value_or(RunEnd()).hasSucceeded())
+                    owner.recordInProject(tr("Copy the configuration into the project"),
+                                          [&](Project &project) { takeIntoProject(project, changes, after); });
+            });
+    return run;
+}
+
+void ConfigDialog::replan()
 {
     const std::optional<QJsonObject> now = dynamicConfigOf(workspace().monitor);
     overtaken_ = now && *now != before_;
@@ -162,15 +163,18 @@ void ConfigDialog::follow()
         overtaken_ = false;
         editor_->setPlainText(configText(before_));
     }
+    OperationDialog::replan();
 }
 
-QString ConfigDialog::obstacle() const
+void ConfigDialog::describe(OperationPreview &preview)
 {
-    if (!problem_.isEmpty())
-        return problem_;
-    return overtaken_ ? tr("Your change was not applied because the configuration was modified elsewhere. Reopen this "
-                           "dialog to load the current version.")
-                      : QString();
+    if (preview.refusal && preview.refusal->code == u"nothing-to-do")
+        preview.refusal.reset();
+    preview.obstacle = problem_;
+    if (problem_.isEmpty() && overtaken_)
+        preview.obstacle =
+            tr("Your change was not applied because the configuration was modified elsewhere. Reopen this "
+               "dialog to load the current version.");
 }
 
 } // namespace howdah::ui

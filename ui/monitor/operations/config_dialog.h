@@ -14,13 +14,13 @@ class ConfigDialog final : public OperationDialog {
 public:
     explicit ConfigDialog(Workspace &workspace, QWidget *parent = nullptr);
 
-protected:
-    QString obstacle() const override;
-    void follow() override;
+    void replan() override;
+    [[nodiscard]] bool requiresRestart() const;
 
 private:
     void read();
-    void takeIntoDesign();
+    void describe(OperationPreview &preview) override;
+    Run *start(ComparedPlan plan, const Consent &consent) override;
 
     QJsonObject before_;
     QPlainTextEdit *editor_;

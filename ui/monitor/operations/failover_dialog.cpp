@@ -1,46 +1,31 @@
 #include "ui/monitor/operations/failover_dialog.h"
 
 #include "ui/monitor/operations/candidate_table.h"
-#include "ui/monitor/operations/danger_head.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
+#include <QFormLayout>
 
 namespace howdah::ui {
 
 FailoverDialog::FailoverDialog(Workspace &workspace, const QString &candidate, QWidget *parent)
-    : OperationDialog(workspace, Failover{}, {}, parent),
+    : OperationDialog(workspace, {tr("Failover"), QStringLiteral("high-availability.md"), {}}, parent),
       model_(CandidateModel::Purpose::Failover),
-      head_(new DangerHead(tr("Failover can lose committed transactions"))),
       table_(new CandidateTable(model_)),
-      loss_(textLabel()),
       fenced_(new QCheckBox)
 {
-    setProperty("helpTopic", QStringLiteral("high-availability.md"));
-    const ClusterMonitor &monitor = workspace.monitor;
-    setWindowTitle(tr("Failover: %1").arg(monitor.project().cluster));
-    resize(740, 0);
-    setConfirmPrompt(tr("Type the cluster name, %1, to confirm the failover:").arg(monitor.project().cluster));
-    setHeadline({}, {});
-    const QString old = monitor.lastLeader();
-    top()->addWidget(head_);
-    above()->addWidget(table_);
-    QLabel *lose = boldLabel(tr("Expected data loss"));
-    lose->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
-    beside()->addWidget(lose);
-    beside()->addWidget(loss_);
-    beside()->addStretch(1);
+    const QString old = workspace.monitor.lastLeader();
+    inputs()->addRow(table_);
     fenced_->setText(old.isEmpty() ? tr("The old leader is shut down or isolated from all c&lients.")
                                    : tr("%1 is shut down or isolated from all c&lients.").arg(old));
-    below()->addWidget(fenced_);
+    addConfirmation(fenced_);
     QLabel *why = mutedLabel(tr("Otherwise two servers may accept writes at the same time (split-brain)."));
     why->setContentsMargins(24, 0, 0, 6);
-    below()->addWidget(why);
+    addConfirmation(why);
 
     connect(table_, &CandidateTable::chosen, this, &FailoverDialog::choose);
     connect(fenced_, &QCheckBox::toggled, this, &FailoverDialog::update);
-    follow();
+    model_.follow(workspace.monitor, QDateTime::currentMSecsSinceEpoch());
     const QString first = model_.can(candidate) ? candidate : model_.best();
     choose(first);
     table_->choose(first);
@@ -87,27 +72,25 @@ void FailoverDialog::update()
     const QString &to = model_.chosen();
     const QString action = to.isEmpty() || to.size() > 20 ? tr("Fail over") : tr("Fail over to %1").arg(to);
     setOperation(Failover{to}, action);
-    loss_->setText(lossText());
 }
 
-void FailoverDialog::follow()
+void FailoverDialog::replan()
 {
-    head_->setLine(situationText());
     const QString chosen = model_.chosen();
     model_.follow(workspace().monitor, QDateTime::currentMSecsSinceEpoch());
-    if (!chosen.isEmpty()) {
+    if (!chosen.isEmpty())
         table_->choose(chosen);
-        loss_->setText(lossText());
-    }
+    OperationDialog::replan();
 }
 
-QString FailoverDialog::obstacle() const
+void FailoverDialog::describe(OperationPreview &preview)
 {
+    setExplanation(situationText());
+    preview.facts.push_back({tr("Estimate"), lossText()});
     if (!model_.can(model_.chosen()))
-        return tr("Select an eligible member.");
-    if (!fenced_->isChecked())
-        return tr("First confirm that the old leader is shut down or isolated.");
-    return {};
+        preview.obstacle = tr("Select an eligible member.");
+    else if (!fenced_->isChecked())
+        preview.obstacle = tr("First confirm that the old leader is shut down or isolated.");
 }
 
 } // namespace howdah::ui

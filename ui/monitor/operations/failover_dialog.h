@@ -8,7 +8,6 @@ class QCheckBox;
 namespace howdah::ui {
 
 class CandidateTable;
-class DangerHead;
 
 /// A new leader without the old one's consent: what is lost is named in numbers, and the cluster's name has to be typed.
 class FailoverDialog final : public OperationDialog {
@@ -18,20 +17,17 @@ public:
     /// `candidate` is chosen to begin with, if it can take over; "" = the best.
     FailoverDialog(Workspace &workspace, const QString &candidate, QWidget *parent = nullptr);
 
-protected:
-    QString obstacle() const override;
-    void follow() override;
+    void replan() override;
 
 private:
+    void describe(OperationPreview &preview) override;
     void choose(const QString &member);
     void update();
     [[nodiscard]] QString situationText() const;
     [[nodiscard]] QString lossText() const;
 
     CandidateModel model_;
-    DangerHead *head_;
     CandidateTable *table_;
-    QLabel *loss_;
     QCheckBox *fenced_;
 };
 

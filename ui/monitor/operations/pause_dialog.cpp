@@ -1,7 +1,7 @@
 #include "ui/monitor/operations/pause_dialog.h"
 
 #include <QCheckBox>
-#include <QVBoxLayout>
+#include <QFormLayout>
 
 namespace howdah::ui {
 
@@ -10,14 +10,14 @@ PauseDialog::PauseDialog(Workspace &workspace, QWidget *parent)
       resume_(new QCheckBox(
           tr("&Resume after %n minute(s) if this window is still monitoring the cluster", nullptr, pauseMinutes)))
 {
-    setWindowTitle(workspace.monitor.project().cluster);
     resume_->setChecked(true);
-    below()->addWidget(resume_);
-    setNote(tr("Howdah reminds you if failover stays paused past that time."));
-    connect(&run(), &OperationRun::endChanged, this, [this] {
-        if (run().end() && run().end()->kind == OperationEnd::Kind::Done)
-            Q_EMIT paused(resume_->isChecked());
-    });
+    resume_->setToolTip(tr("Howdah reminds you if failover stays paused past that time."));
+    inputs()->addRow(resume_);
+}
+
+bool PauseDialog::resumesLater() const
+{
+    return resume_->isChecked();
 }
 
 } // namespace howdah::ui

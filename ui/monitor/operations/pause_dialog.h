@@ -15,9 +15,8 @@ class PauseDialog final : public OperationDialog {
 public:
     explicit PauseDialog(Workspace &workspace, QWidget *parent = nullptr);
 
-Q_SIGNALS:
-    /// It is paused now; `resume`: it is to be resumed after pauseMinutes.
-    void paused(bool resume);
+    /// After pauseMinutes.
+    [[nodiscard]] bool resumesLater() const;
 
 private:
     QCheckBox *resume_;

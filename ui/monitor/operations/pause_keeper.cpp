@@ -13,18 +13,10 @@ QString keyOf(const QString &project)
 
 } // namespace
 
-PauseKeeper::PauseKeeper(Workspace &workspace, QObject *parent)
-    : QObject(parent), workspace_(workspace), run_(workspace)
+PauseKeeper::PauseKeeper(Workspace &workspace, QObject *parent) : QObject(parent), workspace_(workspace)
 {
     timer_.setSingleShot(true);
     connect(&timer_, &QTimer::timeout, this, &PauseKeeper::resume);
-    connect(&run_, &OperationRun::endChanged, this, [this] {
-        if (!run_.end())
-            return;
-        if (run_.end()->kind == OperationEnd::Kind::Done)
-            forget();
-        Q_EMIT resumed(run_.end()->text);
-    });
     // Somebody else resumed: the promise is kept.
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this] {
         const ClusterMonitor &monitor = workspace_.monitor;
@@ -71,8 +63,15 @@ void PauseKeeper::takeUp()
 
 void PauseKeeper::resumeNow()
 {
-    if (!run_.isRunning())
-        run_.start(Resume{});
+    if (run_ && run_->isRunning())
+        return;
+    run_ = &OperationRun::launch(workspace_, Resume{});
+    connect(run_, &Run::finished, this, [this, run = run_] {
+        const RunEnd end = run->end().value_or(RunEnd());
+        if (end.hasSucceeded())
+            forget();
+        Q_EMIT resumed(end.error ? end.error->what : end.summary);
+    });
 }
 
 void PauseKeeper::resume()
@@ -84,8 +83,8 @@ void PauseKeeper::resume()
     const bool sees = workspace_.monitor.isWatching() && workspace_.monitor.answering() > 0;
     if (sees && !workspace_.monitor.status().paused)
         forget();
-    else if (sees && !run_.isRunning())
-        run_.start(Resume{});
+    else if (sees)
+        resumeNow();
 }
 
 } // namespace howdah::ui

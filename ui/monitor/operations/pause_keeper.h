@@ -3,6 +3,7 @@
 #include "ui/monitor/operations/operation_run.h"
 
 #include <QDateTime>
+#include <QPointer>
 #include <QTimer>
 
 namespace howdah::ui {
@@ -30,7 +31,7 @@ private:
     void takeUp();
 
     Workspace &workspace_;
-    OperationRun run_;
+    QPointer<Run> run_;
     QTimer timer_;
     QDateTime resumesAt_;
     QString project_;      ///< id of the one whose cluster is paused

@@ -1,7 +1,7 @@
 #include "ui/monitor/operations/plan_dialog.h"
 
+#include "ui/monitor/operations/step_browser.h"
 #include "ui/widgets/screen_room.h"
-#include "ui/wizard/review/dialogs/step_browser.h"
 #include "ui/wizard/review/plan_model.h"
 
 #include <QHBoxLayout>
@@ -10,7 +10,6 @@
 
 #include <algorithm>
 #include <iterator>
-#include <utility>
 
 namespace howdah::ui {
 
@@ -37,7 +36,7 @@ std::vector<PlanGroup> groupsInRunOrder(const Project &project, const Plan &plan
 
 } // namespace
 
-PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(parent)
+PlanDialog::PlanDialog(const Prepared &prepared, bool byHost, QWidget *parent) : QDialog(parent)
 {
     setProperty("helpTopic", QStringLiteral("deploy.md"));
     const Plan &plan = prepared.plan;
@@ -45,8 +44,10 @@ PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(pare
     setWindowTitle(tr("Commands"));
     resize(QSize(1100, 640).boundedTo(screenRoom(*this)));
     auto *splitter = new StepBrowser;
-    splitter->setGroups(groupsInRunOrder(prepared.project, plan),
-                        plan.blocked.empty() ? tr("Select a step to see its commands.") : plan.blocked.front().what);
+    if (byHost)
+        splitter->setPlan(prepared.project, plan);
+    else
+        splitter->setGroups(groupsInRunOrder(prepared.project, plan), tr("Select a step to see its commands."));
     splitter->setSizes({400, 700});
     auto *close = new QPushButton(tr("Close"));
     close->setDefault(true);
@@ -58,18 +59,6 @@ PlanDialog::PlanDialog(const Prepared &prepared, QWidget *parent) : QDialog(pare
     layout->addLayout(footer);
 
     connect(close, &QPushButton::clicked, this, &QDialog::reject);
-}
-
-QPushButton *PlanDialog::button(std::function<Prepared()> preview)
-{
-    auto *button = new QPushButton(tr("S&how commands…"));
-    button->setAutoDefault(false);
-    connect(button, &QPushButton::clicked, button, [button, preview = std::move(preview)] {
-        auto *dialog = new PlanDialog(preview(), button->window());
-        dialog->setAttribute(Qt::WA_DeleteOnClose);
-        dialog->open();
-    });
-    return button;
 }
 
 } // namespace howdah::ui

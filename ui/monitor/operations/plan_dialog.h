@@ -4,21 +4,15 @@
 
 #include <QDialog>
 
-#include <functional>
-
-class QPushButton;
-
 namespace howdah::ui {
 
-/// Review's list of commands for a plan whose steps run in sequence.
+/// Review's list of commands for the plan of an operation.
 class PlanDialog final : public QDialog {
     Q_OBJECT
 
 public:
-    explicit PlanDialog(const Prepared &prepared, QWidget *parent = nullptr);
-
-    /// A button that opens this dialog for the plan that `preview` returns at that time.
-    [[nodiscard]] static QPushButton *button(std::function<Prepared()> preview);
+    /// `byHost`: as for a deployment, whose hosts work at the same time; otherwise in the order of the run.
+    PlanDialog(const Prepared &prepared, bool byHost, QWidget *parent = nullptr);
 };
 
 } // namespace howdah::ui

@@ -6,14 +6,18 @@
 namespace howdah::ui {
 
 ReinitializeDialog::ReinitializeDialog(Workspace &workspace, const QString &member, QWidget *parent)
-    : OperationDialog(workspace, Reinitialize{member}, tr("Reinitialize"), parent),
+    : OperationDialog(workspace,
+                      {tr("Reinitialize"),
+                       QStringLiteral("maintenance.md"),
+                       {},
+                       tr("Replaces the data of %1 with a new base backup.").arg(member)},
+                      parent),
       member_(member),
       old_(new QComboBox),
       from_(new QComboBox)
 {
     const Project &project = workspace.monitor.project();
-    setWindowTitle(tr("Reinitialize: %1").arg(project.cluster));
-    auto *form = new QFormLayout;
+    QFormLayout *form = inputs();
     old_->addItems({tr("Keep in a renamed directory"), tr("Overwrite (faster, needs no extra disk space)")});
     form->addRow(tr("&Old data"), old_);
     connect(old_, &QComboBox::currentIndexChanged, this, &ReinitializeDialog::update);
@@ -26,7 +30,6 @@ ReinitializeDialog::ReinitializeDialog(Workspace &workspace, const QString &memb
     } else {
         delete std::exchange(from_, nullptr);
     }
-    above()->addLayout(form);
     update();
 }
 

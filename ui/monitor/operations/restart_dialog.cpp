@@ -5,27 +5,23 @@
 #include <QCheckBox>
 #include <QComboBox>
 #include <QFormLayout>
-#include <QVBoxLayout>
 
 namespace howdah::ui {
 
 RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidget *parent)
-    : OperationDialog(workspace, Restart{member}, tr("&Restart"), parent),
+    : OperationDialog(workspace, {tr("Restart"), QStringLiteral("maintenance.md"), {}}, parent),
       member_(member.isEmpty() ? workspace.monitor.status().leader : member),
       which_(new QComboBox),
       when_(new WhenField(tr("Restart time"))),
       onlyPending_(new QCheckBox(tr("&Only if a restart is pending at that time"))),
       anyway_(new QCheckBox(tr("Restart the &leader first, although that stops the replicas")))
 {
-    setWindowTitle(tr("Restart: %1").arg(workspace.monitor.project().cluster));
     which_->addItems(
         {tr("Only %1").arg(member_), tr("All replicas (rolling restart)"), tr("All members (rolling restart)")});
-    auto *form = new QFormLayout;
-    form->addRow(tr("&What to restart"), which_);
-    above()->addLayout(form);
-    below()->addWidget(when_);
-    below()->addWidget(onlyPending_);
-    below()->addWidget(anyway_);
+    inputs()->addRow(tr("&What to restart"), which_);
+    inputs()->addRow(when_);
+    inputs()->addRow(onlyPending_);
+    addConfirmation(anyway_);
     QStringList pending;
     for (const MemberStatus &one : workspace.monitor.status().members) {
         if (one.pendingRestart)
@@ -45,8 +41,7 @@ RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidge
 void RestartDialog::update()
 {
     const int which = which_->currentIndex();
-    when_->setVisible(which == 0);
-    anyway_->setVisible(stopsReplicas());
+    inputs()->setRowVisible(when_, which == 0);
     if (which > 0) {
         const auto of = which == 1 ? RollingRestart::Of::Replicas : RollingRestart::Of::All;
         setOperation(RollingRestart{of, onlyPending_->isChecked()}, tr("&Restart"));
@@ -56,22 +51,14 @@ void RestartDialog::update()
                  when_->isLater() ? tr("&Schedule restart") : tr("&Restart"));
 }
 
-void RestartDialog::follow()
+void RestartDialog::describe(OperationPreview &preview)
 {
-    anyway_->setVisible(stopsReplicas());
-}
-
-bool RestartDialog::stopsReplicas() const
-{
-    const ClusterMonitor &monitor = workspace().monitor;
-    return which_->currentIndex() == 0 && forecast(Restart{member_}, monitor.project(), monitor.status()).stopsReplicas;
-}
-
-QString RestartDialog::obstacle() const
-{
-    if (stopsReplicas() && !anyway_->isChecked())
-        return tr("Choose a rolling restart of all members, or confirm the order");
-    return which_->currentIndex() == 0 ? when_->obstacle() : QString();
+    const bool stopsReplicas = preview.forecast && preview.forecast->stopsReplicas;
+    anyway_->setVisible(stopsReplicas);
+    if (stopsReplicas && !anyway_->isChecked())
+        preview.obstacle = tr("Choose a rolling restart of all members, or confirm the order");
+    else if (which_->currentIndex() == 0)
+        preview.obstacle = when_->obstacle();
 }
 
 } // namespace howdah::ui

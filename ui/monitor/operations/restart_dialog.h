@@ -17,13 +17,9 @@ public:
     /// Starts with a rolling restart if `member` is empty, or if it and others have a pending restart.
     RestartDialog(Workspace &workspace, const QString &member, QWidget *parent = nullptr);
 
-protected:
-    QString obstacle() const override;
-    void follow() override;
-
 private:
+    void describe(OperationPreview &preview) override;
     void update();
-    [[nodiscard]] bool stopsReplicas() const;
 
     QString member_;
     QComboBox *which_;

@@ -8,26 +8,27 @@
 namespace howdah::ui {
 
 ServiceDialog::ServiceDialog(Workspace &workspace, const QString &host, QWidget *parent)
-    : OperationDialog(workspace, ServiceOrder{host}, tr("&Stop"), parent),
+    : OperationDialog(
+        workspace,
+        {tr("Services"), QStringLiteral("maintenance.md"), {}, tr("Starts or stops a service on %1.").arg(host)},
+        parent),
       host_(host),
       service_(new QComboBox),
       stop_(new QRadioButton(tr("St&op"))),
       start_(new QRadioButton(tr("St&art")))
 {
     const ClusterMonitor &monitor = workspace.monitor;
-    setWindowTitle(tr("Services: %1").arg(host));
     if (const Host *found = monitor.project().findHost(host); found != nullptr)
         services_ = servicesOn(monitor.project(), *found);
     for (const ClusterService *service : services_)
         service_->addItem(titleOf(*service));
-    auto *form = new QFormLayout;
+    QFormLayout *form = inputs();
     form->addRow(tr("Ser&vice"), service_);
     auto *orders = new QHBoxLayout;
     orders->addWidget(stop_);
     orders->addWidget(start_);
     orders->addStretch(1);
     form->addRow(tr("Action"), orders);
-    above()->addLayout(form);
     const auto runs = [&](ServiceId service) {
         return forecast(ServiceOrder{host, service, true}, monitor.project(), monitor.status()).refused.has_value();
     };

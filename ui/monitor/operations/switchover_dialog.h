@@ -6,7 +6,6 @@
 namespace howdah::ui {
 
 class CandidateTable;
-class FactGrid;
 class WhenField;
 
 /// Which member becomes the leader, when, and what that costs.
@@ -16,18 +15,16 @@ class SwitchoverDialog final : public OperationDialog {
 public:
     explicit SwitchoverDialog(Workspace &workspace, QWidget *parent = nullptr);
 
-protected:
-    QString obstacle() const override;
-    void follow() override;
+    void replan() override;
 
 private:
+    void describe(OperationPreview &preview) override;
+    [[nodiscard]] QString obstacle() const;
     void choose(const QString &member);
     void update();
-    void showFacts();
 
     CandidateModel model_;
     CandidateTable *table_;
-    FactGrid *facts_;
     WhenField *when_;
 };
 

@@ -5,13 +5,10 @@
 #include "core/workflow/restore/point_in_time/restorable_stretches.h"
 #include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/restore/table/extract_workflow.h"
-#include "core/workflow/runner.h"
-#include "ui/monitor/inspector/fact_grid.h"
-#include "ui/monitor/operations/danger_head.h"
+#include "ui/monitor/backups/recovery_dialog.h"
 #include "ui/monitor/restore/extract_fields.h"
 #include "ui/monitor/restore/restore_timeline.h"
 #include "ui/monitor/restore/target_field.h"
-#include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
 
 #include <QButtonGroup>
@@ -49,10 +46,10 @@ QString spaceNeededText(const RestoreCost &cost)
 
 } // namespace
 
-RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment, QWidget *parent)
-    : RecoveryDialog(workspace, readOnly, tr("&Restore"),
-                     tr("Point-in-time recovery: %1").arg(workspace.monitor.project().cluster), parent),
-      form_(new QFormLayout),
+RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWidget *parent)
+    : WorkflowDialog(workspace, {tr("Point-in-time recovery"), QStringLiteral("restore.md"), tr("&Restore")},
+                     Source::Snapshot, parent),
+      form_(inputs()),
       choices_(new QButtonGroup(this)),
       target_(new TargetField),
       timelineRow_(new QWidget),
@@ -60,19 +57,15 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
       on_(new QComboBox),
       repository_(new QComboBox),
       walTimeline_(new QComboBox),
-      inPlace_(new QCheckBox(tr("Overwrite the current data &in place"))),
-      glance_(new FactGrid),
-      danger_(new DangerHead(tr("The cluster loses all changes after the recovery target")))
+      inPlace_(new QCheckBox(tr("Overwrite the current data &in place")))
 {
-    setProperty("helpTopic", QStringLiteral("restore.md"));
-    resizeWithinScreen(*this, 780, 680);
     addChoice(Choice::Copy, tr("Restore a c&opy beside the cluster"), tr("The cluster is not changed."));
     addChoice(Choice::Extract, tr("Reco&ver a table or database"),
               tr("Under a new name or to a file, without downtime."));
     addChoice(Choice::Cluster, tr("Restore the c&luster"), tr("All databases return to the target."));
     choose(Choice::Copy);
     extract_ = new ExtractFields(workspace.monitor.project(), *form_, this);
-    connect(extract_, &ExtractFields::changed, this, &RestoreDialog::look);
+    connect(extract_, &ExtractFields::changed, this, &RestoreDialog::replan);
     auto *targetLabel = new QLabel(tr("&Target"));
     targetLabel->setBuddy(target_->focusProxy());
     form_->addRow(targetLabel, target_);
@@ -80,10 +73,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
     addSource();
     inPlace_->setObjectName(QStringLiteral("inPlace"));
     form_->addRow(QString(), inPlace_);
-    danger_->setLine(tr("Clients are disconnected while the restored data is put into service."));
-    addForm(form_, glance_, danger_);
     form_->setRowVisible(inPlace_, false);
-    danger_->hide();
     choices_->checkedButton()->setFocus();
 
     const QDateTime now = QDateTime::currentDateTimeUtc();
@@ -91,12 +81,12 @@ RestoreDialog::RestoreDialog(Workspace &workspace, bool readOnly, const QDateTim
                                       : QDateTime(now.date(), QTime(now.time().hour(), now.time().minute()), Qt::UTC));
     connect(choices_, &QButtonGroup::idToggled, this, [this](int, bool isChecked) {
         if (isChecked)
-            look();
+            replan();
     });
-    connect(target_, &TargetField::changed, this, &RestoreDialog::look);
+    connect(target_, &TargetField::changed, this, &RestoreDialog::replan);
     for (QComboBox *box : {on_, repository_, walTimeline_})
-        connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::look);
-    connect(inPlace_, &QCheckBox::toggled, this, &RestoreDialog::look);
+        connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::replan);
+    connect(inPlace_, &QCheckBox::toggled, this, &RestoreDialog::replan);
     connect(timeline_, &RestoreTimeline::picked, this,
             [this](qint64 time) { target_->setTime(QDateTime::fromSecsSinceEpoch(time, Qt::UTC)); });
 }
@@ -190,24 +180,19 @@ void RestoreDialog::showRepository()
     form_->setRowVisible(timelineRow_, target_->kind() == TargetKind::Time || target_->kind() == TargetKind::Backup);
 }
 
-void RestoreDialog::showGlance(const RecoveryPicture &picture)
+void RestoreDialog::describe(OperationPreview &preview)
 {
-    const RestoreOrder &order = picture.restore;
-    danger_->setVisible(choice() == Choice::Cluster);
     form_->setRowVisible(inPlace_,
-                         choice() == Choice::Cluster && (picture.cost.offersInPlace || inPlace_->isChecked()));
-    glance_->setVisible(!picture.forecast.refused);
-    QString target = withCapital(describe(order.target));
+                         choice() == Choice::Cluster && (picture_.cost.offersInPlace || inPlace_->isChecked()));
+    QString target = withCapital(howdah::describe(picture_.restore.target));
     if (const QDateTime time = target_->time(); time.isValid())
         target = tr("%1, %2 ago").arg(target, durationText(time.msecsTo(QDateTime::currentDateTimeUtc())));
-    QStringList lost;
-    for (const Loss &loss : picture.forecast.peril.losses)
-        lost << withCapital(loss.what);
-    glance_->setRows({{tr("Target"), target},
-                      {tr("Downtime"), picture.cost.downtime},
-                      {tr("Data lost"), lost.isEmpty() ? tr("None") : lost.join(QLatin1Char('\n'))},
-                      {tr("Space needed"), spaceNeededText(picture.cost)},
-                      {tr("Method"), picture.cost.methodText}});
+    preview.facts = {{tr("Target"), target},
+                     {tr("Space needed"), spaceNeededText(picture_.cost)},
+                     {tr("Method"), picture_.cost.methodText}};
+    preview.steps = stepsOf(picture_);
+    if (!picture_.found.isEmpty())
+        preview.steps.prepend(tr("The plan is based on these findings:") + u'\n' + picture_.found.join(u'\n'));
 }
 
 void RestoreDialog::showExtract(const RestoreOrder &restore, const ExtractOrder &order)
@@ -218,13 +203,11 @@ void RestoreDialog::showExtract(const RestoreOrder &restore, const ExtractOrder 
         picture.steps.push_back({RecoveryAct::RestoreCopy, picture.restore.on,
                                  tr("Transfer %1 to %2").arg(order.subject(), order.destination()),
                                  tr("the temporary copy is then removed")});
-    setPicture(picture);
-    showGlance(picture);
-    const auto workflow = std::make_shared<ExtractWorkflow>(picture.restore, order);
-    setPlan(workflow, planWorkflow(*workflow, snapshot));
+    picture_ = picture;
+    setPlan(planFromMonitor(workspace(), std::make_shared<ExtractWorkflow>(picture.restore, order)));
 }
 
-void RestoreDialog::look()
+void RestoreDialog::replan()
 {
     const bool extracts = choice() == Choice::Extract;
     target_->offerDrop(extracts);
@@ -234,10 +217,10 @@ void RestoreDialog::look()
     extract_->setShown(extracts);
     setProperty("helpTopic", extracts ? QStringLiteral("recover-table.md") : QStringLiteral("restore.md"));
     if (!target || !extract) {
-        RecoveryPicture invalid;
-        invalid.forecast.refused = target ? extract.error() : target.error();
-        setPicture(invalid);
-        showGlance(invalid);
+        picture_ = {};
+        ComparedPlan invalid;
+        invalid.error = target ? extract.error() : target.error();
+        setPlan(invalid);
         return;
     }
     if (target->kind == TargetKind::Time)
@@ -246,13 +229,9 @@ void RestoreDialog::look()
         showExtract(orderFor(*target), *extract);
         return;
     }
-    const Snapshot snapshot = monitorSnapshot(workspace());
-    const RecoveryPicture picture = RecoveryWorkflow(orderFor(*target)).picture(snapshot);
-    setPicture(picture);
-    showGlance(picture);
+    picture_ = RecoveryWorkflow(orderFor(*target)).picture(monitorSnapshot(workspace()));
     // The picture's order names the member, so the run cannot choose another one.
-    const auto workflow = std::make_shared<RecoveryWorkflow>(picture.restore);
-    setPlan(workflow, planWorkflow(*workflow, snapshot));
+    setPlan(planFromMonitor(workspace(), std::make_shared<RecoveryWorkflow>(picture_.restore)));
 }
 
 } // namespace howdah::ui

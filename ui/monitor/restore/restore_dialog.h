@@ -1,7 +1,8 @@
 #pragma once
 
+#include "core/workflow/restore/recover/recovery_picture.h"
 #include "core/workflow/restore/table/extract_order.h"
-#include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/operations/workflow_dialog.h"
 
 #include <QDateTime>
 
@@ -12,24 +13,22 @@ class QFormLayout;
 
 namespace howdah::ui {
 
-class DangerHead;
 class ExtractFields;
-class FactGrid;
 class RestoreTimeline;
 class TargetField;
 
 /// Point-in-time recovery. Previews the cost, the data loss and the steps from the monitor's facts.
-class RestoreDialog final : public RecoveryDialog {
+class RestoreDialog final : public WorkflowDialog {
     Q_OBJECT
 
 public:
     enum class Choice { Copy, Cluster, Extract };
 
     /// `moment`: the initial target time; invalid = now.
-    RestoreDialog(Workspace &workspace, bool readOnly, const QDateTime &moment = {}, QWidget *parent = nullptr);
+    explicit RestoreDialog(Workspace &workspace, const QDateTime &moment = {}, QWidget *parent = nullptr);
 
     void choose(Choice choice);
-    void look() override; ///< contacts no host
+    void replan() override; ///< contacts no host
 
 Q_SIGNALS:
     void looked(const QDateTime &moment); ///< a target time was previewed
@@ -41,9 +40,10 @@ private:
     [[nodiscard]] Choice choice() const;
     [[nodiscard]] RestoreOrder orderFor(const RecoveryTarget &target) const;
     void showRepository();
-    void showGlance(const RecoveryPicture &picture);
+    void describe(OperationPreview &preview) override;
     void showExtract(const RestoreOrder &restore, const ExtractOrder &order);
 
+    RecoveryPicture picture_;
     QFormLayout *form_;
     QButtonGroup *choices_;
     TargetField *target_;
@@ -53,8 +53,6 @@ private:
     QComboBox *repository_;
     QComboBox *walTimeline_;
     QCheckBox *inPlace_;
-    FactGrid *glance_;
-    DangerHead *danger_;
     ExtractFields *extract_ = nullptr;
 };
 

@@ -1,15 +1,11 @@
 #include "ui/monitor/scaling/new_host_dialog.h"
 
 #include "core/plan/planner.h"
-#include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/scaling/new_host_disks.h"
 #include "ui/monitor/scaling/scaling_edits.h"
 #include "ui/monitor/trouble_line.h"
-#include "ui/widgets/inline_question.h"
-#include "ui/widgets/screen_room.h"
-#include "ui/widgets/scrolled.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -18,7 +14,6 @@
 #include <QHBoxLayout>
 #include <QLineEdit>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -58,68 +53,29 @@ QString replacementChoice(const Host &host, const ClusterStatus &status)
 } // namespace
 
 NewHostDialog::NewHostDialog(Workspace &workspace, Task task, const QString &selected, QWidget *parent)
-    : QDialog(parent),
-      workspace_(workspace),
-      form_(new QFormLayout),
+    : OperationFrame(workspace,
+                     {task == Task::AddReplica ? tr("Add replica") : tr("Replace host"), QStringLiteral("scaling.md"),
+                      tr("&Review changes"), tr("No host is changed until you deploy.")},
+                     parent),
       name_(new QLineEdit),
       address_(new QLineEdit),
       user_(new QLineEdit),
       check_(new QPushButton(tr("C&heck host"))),
       state_(new StateIcon),
       status_(textLabel()),
-      notes_(textLabel()),
-      blockerCard_(new InlineQuestion(Tone::Warn)),
-      switchover_(blockerCard_->addButton(tr("&Switchover…"))),
-      review_(new QPushButton(tr("&Review changes")))
+      switchover_(addButton(tr("&Switchover…")))
 {
-    setWindowTitle(task == Task::AddReplica ? tr("Add replica") : tr("Replace host"));
-    setProperty("helpTopic", QStringLiteral("scaling.md"));
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowModality(Qt::WindowModal);
+    resize(920, 0); // wide enough for a host key question
     status_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-
-    auto *content = new QWidget;
-    auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(10);
-    column->addLayout(form_);
     fillForm(task, selected);
     auto *statusRow = new QHBoxLayout;
     statusRow->addWidget(state_, 0, Qt::AlignTop);
     statusRow->addWidget(status_, 1);
-    column->addLayout(statusRow);
-    auto *questions = new QuestionStack(workspace.interaction);
-    column->addWidget(questions);
-    column->addWidget(blockerCard_);
-    column->addWidget(notes_);
-    column->addStretch(1);
-    QScrollArea *scroll = scrolled(content);
-    scroll->setFocusPolicy(Qt::NoFocus);
+    inputs()->addRow(statusRow);
 
-    auto *cancel = new QPushButton(tr("Cancel"));
-    cancel->setAutoDefault(false);
-    switchover_->setAutoDefault(false);
-    auto *buttons = new QHBoxLayout;
-    buttons->addWidget(mutedLabel(tr("No host is changed until you deploy.")), 1);
-    buttons->addWidget(cancel);
-    buttons->addWidget(review_);
-    auto *layout = new QVBoxLayout(this);
-    layout->addWidget(scroll, 1);
-    layout->addLayout(buttons);
-    // Large enough for a host key question, so that no button moves when one appears.
-    setMinimumWidth(920);
-    resizeWithinScreen(*this, minimumWidth(), task == Task::AddReplica ? 400 : 440);
-
-    connect(questions, &QuestionStack::changed, this, [this, questions] {
-        notes_->setVisible(!questions->isAsking());
-        blockerCard_->setVisible(blocker_ && !questions->isAsking());
-    });
     connect(check_, &QPushButton::clicked, this, &NewHostDialog::checkHost);
-    connect(cancel, &QPushButton::clicked, this, &NewHostDialog::reject);
-    connect(review_, &QPushButton::clicked, this, &NewHostDialog::applyEdit);
     connect(switchover_, &QPushButton::clicked, this, &NewHostDialog::switchoverRequested);
-    connect(&workspace.monitor, &ClusterMonitor::changed, this, &NewHostDialog::followCluster);
-    blockerCard_->hide();
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, &NewHostDialog::refresh);
     suggestHost();
     address_->setFocus();
 }
@@ -134,10 +90,10 @@ void NewHostDialog::fillForm(Task task, const QString &selected)
         row->addWidget(field, 1);
         if (beside != nullptr)
             row->addWidget(beside);
-        form_->addRow(label, row);
+        inputs()->addRow(label, row);
     };
     if (task == Task::ReplaceHost) {
-        const ClusterStatus &status = workspace_.monitor.status();
+        const ClusterStatus &status = workspace().monitor.status();
         replaced_ = new QComboBox;
         for (const Host &host : project().hosts)
             replaced_->addItem(replacementChoice(host, status), host.name);
@@ -157,8 +113,8 @@ void NewHostDialog::fillForm(Task task, const QString &selected)
     } else {
         addRow(tr("&Address"), address_, check_);
     }
-    disks_ = new NewHostDisks(project().disks.mountPoints, *form_, this);
-    connect(disks_, &NewHostDisks::changed, this, &NewHostDialog::updateButtons);
+    disks_ = new NewHostDisks(project().disks.mountPoints, *inputs(), this);
+    connect(disks_, &NewHostDisks::changed, this, &NewHostDialog::refresh);
     for (const QLineEdit *field : {name_, user_, address_, clusterAddress_}) {
         if (field != nullptr)
             connect(field, &QLineEdit::textChanged, this, &NewHostDialog::forgetCheck);
@@ -189,7 +145,6 @@ void NewHostDialog::suggestHost()
     if (!user_->isModified())
         user_->setText(project().sshOf(host).user);
     forgetCheck();
-    followCluster();
 }
 
 void NewHostDialog::forgetCheck()
@@ -216,13 +171,13 @@ void NewHostDialog::checkHost()
     }
     check_->setFocus(); // a question does not take the focus from a text field
     showStatus(State::Running, tr("Checking %1…").arg(host.address));
-    const ClusterStatus &status = workspace_.monitor.status();
+    const ClusterStatus &status = workspace().monitor.status();
     const bool compares =
         !mountPointsToFormat(project(), host).isEmpty() && !status.unreachable.contains(status.leader);
     checkedInput_ = input_;
     work_.start(
         [grown = withNewHost(project(), host, {}), added = host.name, reference = compares ? status.leader : QString(),
-         factory = workspace_.access().connect, knownHosts = workspace_.access().knownHostsFile](
+         factory = workspace().access().connect, knownHosts = workspace().access().knownHostsFile](
             const std::stop_token &stop) { return readNewHost(grown, added, reference, factory, knownHosts, stop); },
         [this](const Result<ClusterFacts> &facts) {
             if (checkedInput_ == input_)
@@ -250,41 +205,37 @@ void NewHostDialog::showFacts(const Result<ClusterFacts> &facts)
     facts_ = own;
     showStatus(State::Ok, tr("%1 is reachable: %2, %3 CPUs, %4 of memory")
                               .arg(host.name, own.os.prettyName, QString::number(own.cores), sizeText(own.memory)));
-    if (review_->isEnabled() && check_->hasFocus())
-        review_->setFocus();
+    if (actionButton()->isEnabled() && check_->hasFocus())
+        actionButton()->setFocus();
 }
 
-void NewHostDialog::followCluster()
+void NewHostDialog::refresh()
 {
-    const ClusterStatus &status = workspace_.monitor.status();
-    notes_->setText(scalingNotes(project(), status, replaced()).join(QStringLiteral("\n\n")));
-    std::optional<ScalingBlocker> blocker = scalingBlocker(project(), status, replaced());
-    if (blocker == blocker_)
-        return;
-    blocker_ = std::move(blocker);
-    blockerCard_->setVisible(blocker_.has_value());
-    if (blocker_) {
-        blockerCard_->setHeadline(blocker_->what);
-        blockerCard_->setDetail(blocker_->next);
-        switchover_->setVisible(blocker_->needsSwitchover);
-    }
-    updateButtons();
-}
-
-void NewHostDialog::updateButtons()
-{
-    const bool hasDisks = disks_->devices().size() == mountPointsToFormat(project(), enteredHost()).size();
-    const bool isReady = facts_ && hasDisks && !blocker_;
-    review_->setEnabled(isReady);
-    review_->setDefault(isReady);
-    check_->setDefault(!isReady);
+    const ClusterStatus &status = workspace().monitor.status();
+    const Host *old = project().findHost(replaced());
+    OperationPreview preview;
+    OperationForecast &forecast = preview.forecast.emplace();
+    forecast.warn(scalingNotes(project(), status, replaced()));
+    if (old != nullptr && !status.unreachable.contains(old->name)
+        && (old->has(Role::Postgres) || old->has(Role::Haproxy)))
+        forecast.downtime = tr("The clients of %1 are disconnected when it is removed").arg(old->name);
+    const std::optional<ScalingBlocker> blocker = scalingBlocker(project(), status, replaced());
+    if (blocker)
+        preview.refusal = Error{ErrorKind::Blocked, blocker->what, blocker->next, {}};
+    switchover_->setVisible(blocker && blocker->needsSwitchover);
+    if (!facts_)
+        preview.obstacle = tr("Check the host first.");
+    else if (disks_->devices().size() != mountPointsToFormat(project(), enteredHost()).size())
+        preview.obstacle = tr("Select the disks first.");
+    showPreview(preview);
+    (actionButton()->isEnabled() ? actionButton() : check_)->setDefault(true); // neither changes a host
 }
 
 void NewHostDialog::showStatus(State state, const QString &text)
 {
     state_->setState(state);
     status_->setText(text);
-    updateButtons();
+    refresh();
 }
 
 void NewHostDialog::showError(const Error &error)
@@ -294,20 +245,20 @@ void NewHostDialog::showError(const Error &error)
     showStatus(error.kind == ErrorKind::Cancelled ? State::Waiting : State::Problem, troubleText(shown));
 }
 
-void NewHostDialog::applyEdit()
+void NewHostDialog::confirmed(const Consent & /*consent*/)
 {
     if (!facts_)
         return;
     Host host = enteredHost();
     host.devices = disks_->devices();
     const QString old = replaced();
-    const bool isRunning = !old.isEmpty() && !workspace_.monitor.status().unreachable.contains(old);
-    workspace_.document.edit(old.isEmpty() ? tr("Add replica %1").arg(host.name)
-                                           : tr("Replace %1 with %2").arg(old, host.name),
-                             {}, [&](Project &edited) {
-                                 edited = isRunning ? withSuccessor(edited, host, old) : withNewHost(edited, host, old);
-                             });
-    workspace_.knowledge.setAnswer(host.name, *facts_);
+    const bool isRunning = !old.isEmpty() && !workspace().monitor.status().unreachable.contains(old);
+    workspace().document.edit(
+        old.isEmpty() ? tr("Add replica %1").arg(host.name) : tr("Replace %1 with %2").arg(old, host.name), {},
+        [&](Project &edited) {
+            edited = isRunning ? withSuccessor(edited, host, old) : withNewHost(edited, host, old);
+        });
+    workspace().knowledge.setAnswer(host.name, *facts_);
     accept();
     if (isRunning)
         Q_EMIT replacementRequested(old, host.name);

@@ -1,26 +1,22 @@
 #pragma once
 
-#include "ui/document/workspace.h"
+#include "ui/monitor/operations/operation_frame.h"
 #include "ui/monitor/scaling/scaling_checks.h"
 #include "ui/widgets/state.h"
 
-#include <QDialog>
-
 class QComboBox;
-class QFormLayout;
 class QLabel;
 class QLineEdit;
 class QPushButton;
 
 namespace howdah::ui {
 
-class InlineQuestion;
 class NewHostDisks;
 class StateIcon;
 
 /// Add replica and Replace host: asks for the new host, checks it, and makes one undoable edit of the project. It changes no host; the
 /// deployment after Review does.
-class NewHostDialog final : public QDialog {
+class NewHostDialog final : public OperationFrame {
     Q_OBJECT
 
 public:
@@ -44,17 +40,14 @@ private:
     void suggestHost();
     void forgetCheck();
     void checkHost();
-    void followCluster();
-    void updateButtons();
+    void refresh();
     void showStatus(State state, const QString &text);
     void showError(const Error &error);
-    void applyEdit();
-    [[nodiscard]] const Project &project() const { return workspace_.document.project(); }
+    void confirmed(const Consent &consent) override;
+    [[nodiscard]] const Project &project() const { return workspace().document.project(); }
     [[nodiscard]] QString replaced() const; ///< empty for Add replica
     [[nodiscard]] Host enteredHost() const; ///< without devices
 
-    Workspace &workspace_;
-    QFormLayout *form_;
     QComboBox *replaced_ = nullptr;
     QLineEdit *name_;
     QLineEdit *address_;
@@ -64,11 +57,7 @@ private:
     QPushButton *check_;
     StateIcon *state_;
     QLabel *status_;
-    QLabel *notes_;
-    InlineQuestion *blockerCard_;
     QPushButton *switchover_;
-    QPushButton *review_;
-    std::optional<ScalingBlocker> blocker_;
     std::optional<HostFacts> facts_; ///< of the entered host, after a successful check
     int input_ = 0;                  ///< counts edits; the result of a check of older input is dropped
     bool checkAgain_ = false;        ///< requested while a cancelled check was ending

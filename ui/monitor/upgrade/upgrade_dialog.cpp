@@ -3,27 +3,17 @@
 #include "core/platform/platform.h"
 #include "core/project/parameter_table.h"
 #include "core/workflow/restore/copies/kept_copy.h"
-#include "core/workflow/runner.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
-#include "ui/document/questions/question_stack.h"
-#include "ui/document/sentence.h"
-#include "ui/monitor/operations/operation_progress.h"
-#include "ui/monitor/operations/plan_dialog.h"
-#include "ui/monitor/upgrade/upgrade_review.h"
-#include "ui/widgets/forms/type_to_confirm.h"
-#include "ui/widgets/inline_question.h"
-#include "ui/widgets/screen_room.h"
-#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 
+#include <QButtonGroup>
 #include <QComboBox>
-#include <QHBoxLayout>
+#include <QFormLayout>
 #include <QPushButton>
-#include <QScrollArea>
-#include <QStackedWidget>
-#include <QVBoxLayout>
+#include <QRadioButton>
 
 #include <algorithm>
+#include <array>
 
 namespace howdah::ui {
 
@@ -38,101 +28,64 @@ bool keepsDataOfUpgrade(const ClusterFacts &facts)
     });
 }
 
+/// Of the window's last check or rehearsal, unless an upgrade has followed it.
+std::optional<UpgradeReport> lastReportIn(const Operations &operations)
+{
+    std::optional<UpgradeReport> report;
+    for (const std::unique_ptr<Run> &run : operations.runs()) {
+        const Workflow *workflow = run->isRunning() ? nullptr : run->compared()->workflow.get();
+        if (const auto *check = dynamic_cast<const UpgradeCheckWorkflow *>(workflow))
+            report = check->report();
+        else if (const auto *rehearsal = dynamic_cast<const UpgradeRehearsalWorkflow *>(workflow))
+            report = rehearsal->report();
+        else if (dynamic_cast<const UpgradeWorkflow *>(workflow) != nullptr)
+            report.reset();
+    }
+    return report;
+}
+
 } // namespace
 
 UpgradeDialog::UpgradeDialog(Workspace &workspace, QWidget *parent)
-    : QDialog(parent),
-      workspace_(workspace),
-      run_(workspace),
-      stack_(new QStackedWidget),
-      choice_(new QWidget),
+    : WorkflowDialog(workspace, {tr("Major upgrade"), QStringLiteral("upgrade.md"), {}}, Source::Hosts, parent),
+      hasKeptData_(keepsDataOfUpgrade(workspace.monitor.facts())),
       version_(new QComboBox),
-      status_(mutedLabel(tr("Inspecting all hosts without making changes…"))),
-      review_(new UpgradeReview(workspace.monitor.project())),
-      losses_(new InlineQuestion(Tone::Problem)),
-      confirm_(new TypeToConfirm(tr("Type the cluster name, %1, to confirm:").arg(workspace.monitor.project().cluster),
-                                 tr("Upgrade"))),
-      progress_(new OperationProgress(run_)),
-      commands_(PlanDialog::button([this] { return prepared_; })),
-      rollBack_(new QPushButton(tr("Roll b&ack…"))),
-      back_(new QPushButton(tr("&Back"))),
-      check_(new QPushButton(tr("Chec&k"))),
-      rehearse_(new QPushButton(tr("&Rehearse"))),
-      continue_(new QPushButton(tr("C&ontinue"))),
-      stop_(new QPushButton(tr("S&top")))
+      stages_(new QButtonGroup(this))
 {
-    setProperty("helpTopic", QStringLiteral("upgrade.md"));
-    setWindowModality(Qt::WindowModal);
-    setAttribute(Qt::WA_DeleteOnClose);
-    setWindowTitle(tr("Major upgrade: %1").arg(workspace.monitor.project().cluster));
-    setMinimumWidth(600);
-    resize(QSize(780, 640).boundedTo(screenRoom(*this)));
-    losses_->setHeadline(tr("Data loss"));
-    progress_->showHosts();
-    stack_->addWidget(makeReviewPage());
-    stack_->addWidget(progress_);
-    auto *close = new QPushButton(tr("Close"));
-    auto *footer = new QHBoxLayout;
-    footer->addWidget(commands_);
-    footer->addWidget(rollBack_);
-    footer->addStretch(1);
-    for (QPushButton *button : {back_, check_, rehearse_, continue_, stop_, close})
-        footer->addWidget(button);
-    for (QPushButton *button : {rollBack_, back_, check_, rehearse_, continue_, stop_})
-        button->setAutoDefault(false);
-    close->setDefault(true);
-    for (QWidget *widget : std::initializer_list<QWidget *>{check_, rehearse_, continue_, confirm_})
-        widget->setProperty("changesHosts", true);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(18, 14, 18, 12);
-    layout->setSpacing(12);
-    layout->addWidget(new QuestionStack(workspace.interaction));
-    layout->addWidget(stack_, 1);
-    layout->addLayout(footer);
+    version_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    inputs()->addRow(tr("&Upgrade to:"), version_);
+    addStage(Stage::Check, tr("1. Chec&k"),
+             tr("Installs the new version next to the running one, and looks for blockers."));
+    addStage(Stage::Rehearsal, tr("2. &Rehearsal (recommended)"),
+             tr("Upgrades a restored copy, and predicts the downtime."));
+    addStage(Stage::Upgrade, tr("3. U&pgrade"),
+             tr("Stops the cluster, runs pg_upgrade, and keeps the old data for a rollback."));
+    addStage(Stage::Continue, tr("C&ontinue"), tr("Completes or reverts the run that was interrupted."));
+    addStage(Stage::Rollback, tr("Rollb&ack"), tr("Returns to the data from before the last upgrade."));
+    const std::optional<UpgradeReport> report = lastReportIn(workspace.operations);
+    chosen_ = report ? report->to : 0;
+    fillVersions(monitorSnapshot(workspace));
+    setReport(report);
 
-    connect(close, &QPushButton::clicked, this, &QDialog::reject);
-    connect(check_, &QPushButton::clicked, this, &UpgradeDialog::check);
-    connect(rehearse_, &QPushButton::clicked, this, &UpgradeDialog::rehearse);
-    connect(rollBack_, &QPushButton::clicked, this, [this] { review({}); });
-    connect(back_, &QPushButton::clicked, this, &UpgradeDialog::inspect);
-    connect(continue_, &QPushButton::clicked, this, &UpgradeDialog::carryOut);
-    connect(confirm_, &TypeToConfirm::confirmed, this, &UpgradeDialog::carryOut);
+    connect(stages_, &QButtonGroup::idToggled, this, [this](int, bool isChecked) {
+        if (isChecked)
+            planStage();
+    });
     connect(version_, &QComboBox::activated, this, [this] {
         chosen_ = target();
-        showReport({});
+        setReport({});
+        replan();
     });
-    connect(stop_, &QPushButton::clicked, this, [this] {
-        stop_->setEnabled(false);
-        run_.requestStop();
-    });
-    connect(&run_, &OperationRun::endChanged, this, [this] {
-        std::exchange(ended_, [] {})();
-        refresh();
-    });
-    fillVersions(monitorSnapshot(workspace_));
-    hasKeptData_ = keepsDataOfUpgrade(workspace.monitor.facts());
-    showReport({});
 }
 
-QWidget *UpgradeDialog::makeReviewPage()
+void UpgradeDialog::addStage(Stage stage, const QString &title, const QString &explanation)
 {
-    auto *label = new QLabel(tr("&Upgrade to:"));
-    label->setBuddy(version_);
-    auto *row = new QHBoxLayout(choice_);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(label);
-    row->addWidget(version_);
-    row->addStretch(1);
-    auto *page = new QWidget;
-    auto *layout = new QVBoxLayout(page);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(12);
-    layout->addWidget(choice_);
-    layout->addWidget(scrolled(review_), 1);
-    layout->addWidget(status_);
-    layout->addWidget(losses_);
-    layout->addWidget(confirm_);
-    return page;
+    auto *button = new QRadioButton(title);
+    button->setAccessibleDescription(explanation);
+    stages_->addButton(button, static_cast<int>(stage));
+    QLabel *label = mutedLabel(explanation);
+    label->setWordWrap(true);
+    inputs()->addRow(button, label);
 }
 
 /// A distribution offers only its own version; other sources are assumed to have the newest.
@@ -154,172 +107,123 @@ int UpgradeDialog::target() const
     return version_->currentData().toInt();
 }
 
-void UpgradeDialog::showReport(const std::optional<UpgradeReport> &report)
+UpgradeDialog::Stage UpgradeDialog::stage() const
+{
+    return static_cast<Stage>(stages_->checkedId());
+}
+
+void UpgradeDialog::setStage(Stage stage)
+{
+    const QSignalBlocker quiet(stages_);
+    stages_->button(static_cast<int>(stage))->setChecked(true);
+    refresh();
+}
+
+void UpgradeDialog::setReport(const std::optional<UpgradeReport> &report)
 {
     report_ = report;
-    offered_.reset();
-    showsStages_ = true;
-    review_->showStages(report_);
-    review_->showForecast({});
-    stack_->setCurrentIndex(0);
-    refresh();
+    const bool canRehearse = project().backup.type != RepositoryType::None;
+    if (!report || !report->blockers().empty())
+        setStage(Stage::Check);
+    else
+        setStage(canRehearse && !report->rehearsed.isValid() ? Stage::Rehearsal : Stage::Upgrade);
 }
 
-void UpgradeDialog::prepare(const std::shared_ptr<Workflow> &workflow,
-                            const std::function<void(const Prepared &)> &planned, bool evenIfRefused)
+void UpgradeDialog::replan()
 {
-    if (planning_.isRunning() || run_.isRunning())
+    inspected_ = target();
+    preview(std::make_shared<UpgradeCheckWorkflow>(inspected_));
+}
+
+void UpgradeDialog::planStage()
+{
+    inspected_ = 0;
+    switch (stage()) {
+    case Stage::Check: preview(std::make_shared<UpgradeCheckWorkflow>(target())); break;
+    case Stage::Rehearsal:
+        preview(std::make_shared<UpgradeRehearsalWorkflow>(report_.value_or(UpgradeReport())));
+        break;
+    case Stage::Upgrade: preview(std::make_shared<UpgradeWorkflow>(UpgradeOrder{target(), report_})); break;
+    case Stage::Continue:
+        preview(std::make_shared<UpgradeWorkflow>(unfinished_.value_or(UpgradeOrder{target()})));
+        break;
+    case Stage::Rollback: preview(std::make_shared<UpgradeWorkflow>(UpgradeOrder())); break;
+    }
+}
+
+void UpgradeDialog::planned(ComparedPlan plan)
+{
+    const int inspected = std::exchange(inspected_, 0);
+    if (inspected == 0 || plan.error) {
+        setPlan(std::move(plan));
         return;
-    const ClusterSession::Options access{workspace_.access().connect, workspace_.access().knownHostsFile};
-    planning_.start(
-        [workflow, access, project = workspace_.monitor.project(),
-         secrets = workspace_.vault.secrets()](const std::stop_token &stop) {
-            ClusterSession session(project, access);
-            return prepareWorkflow(*workflow, session, {.inputs = [&] { return readPlanInputs(project, secrets); }},
-                                   stop);
-        },
-        [this, planned, evenIfRefused](const Result<Prepared> &prepared) {
-            if (prepared && (evenIfRefused || prepared->plan.blocked.empty()))
-                planned(*prepared);
-            else
-                review_->showForecast({.title = {},
-                                       .effects = {},
-                                       .refused = prepared ? prepared->plan.blocked.front() : prepared.error()});
-            refresh();
-        });
-    offered_.reset();
-    review_->showForecast({});
-    refresh();
+    }
+    const std::optional<UpgradeState> state = upgradeStateIn(plan.project, plan.facts).value_or(std::nullopt);
+    hasKeptData_ =
+        state ? !state->isRollback && state->phase >= UpgradeState::Phase::Committed : keepsDataOfUpgrade(plan.facts);
+    unfinished_ = state ? std::optional(UpgradeOrder{state->isRollback ? 0 : state->to}) : std::nullopt;
+    fillVersions(plan);
+    if (report_ && (report_->to != target() || report_->from != dataVersion(plan)))
+        setReport({});
+    if (state && (stage() != Stage::Rollback || !hasKeptData_))
+        setStage(Stage::Continue);
+    else if (!state && stage() == Stage::Continue)
+        setReport(report_);
+    if (stage() == Stage::Check && inspected == target())
+        setPlan(std::move(plan));
+    else
+        planStage();
 }
 
-void UpgradeDialog::inspect()
+void UpgradeDialog::showStages()
 {
-    showReport({});
-    const auto inspected = [this](const Prepared &prepared) {
-        const std::optional<UpgradeState> unfinished =
-            upgradeStateIn(prepared.project, prepared.facts).value_or(std::nullopt);
-        hasKeptData_ = unfinished ? !unfinished->isRollback && unfinished->phase >= UpgradeState::Phase::Committed
-                                  : keepsDataOfUpgrade(prepared.facts);
-        fillVersions(prepared);
-        const OperationForecast forecast =
-            planWorkflow(UpgradeCheckWorkflow(target()), static_cast<const Snapshot &>(prepared)).forecast;
-        if (unfinished)
-            review({unfinished->isRollback ? 0 : unfinished->to});
-        else if (forecast.refused)
-            review_->showForecast(forecast);
-    };
-    prepare(std::make_shared<UpgradeCheckWorkflow>(target()), inspected, true);
+    const bool isChecked = report_ && report_->blockers().empty();
+    const bool isContinued = unfinished_ || stage() == Stage::Continue;
+    const auto button = [this](Stage one) { return stages_->button(static_cast<int>(one)); };
+    inputs()->setRowVisible(version_, !isContinued);
+    for (const Stage one : {Stage::Check, Stage::Rehearsal, Stage::Upgrade}) {
+        inputs()->setRowVisible(button(one), !isContinued);
+        button(one)->setEnabled(one == Stage::Check || isChecked);
+    }
+    inputs()->setRowVisible(button(Stage::Continue), isContinued);
+    inputs()->setRowVisible(button(Stage::Rollback), hasKeptData_ || stage() == Stage::Rollback);
+    const std::array actions{tr("Check"), tr("Rehearse"), tr("Upgrade"), tr("Continue"), tr("Roll back")};
+    actionButton()->setText(actions.at(static_cast<std::size_t>(stage())));
 }
 
-void UpgradeDialog::review(const UpgradeOrder &order)
+void UpgradeDialog::describe(OperationPreview &preview)
 {
-    const auto workflow = std::make_shared<UpgradeWorkflow>(order);
-    showsStages_ = order.checked.has_value();
-    if (!showsStages_)
-        review_->hideStages();
-    prepare(workflow, [this, workflow](const Prepared &prepared) { offer(workflow, prepared); });
-}
-
-void UpgradeDialog::offer(const std::shared_ptr<UpgradeWorkflow> &workflow, const Prepared &prepared)
-{
-    offered_ = workflow;
-    prepared_ = prepared;
-    showsStages_ = workflow->order().checked.has_value();
-    if (!showsStages_)
-        review_->hideStages();
-    review_->showForecast(prepared.forecast);
-    QStringList lost;
-    for (const Loss &loss : prepared.forecast.peril.losses)
-        lost << sentence(prepared.project, (QStringList{loss.what} + loss.facts).join(QStringLiteral("; ")));
-    losses_->setDetail(lost.join(QLatin1Char('\n')));
-    confirm_->setExpected(prepared.forecast.peril.name);
-    confirm_->setButton(workflow->order().to == 0 ? tr("Roll back") : tr("Upgrade"));
-    refresh();
-}
-
-void UpgradeDialog::check()
-{
-    const auto workflow = std::make_shared<UpgradeCheckWorkflow>(target());
-    showReport({});
-    prepare(workflow, [this, workflow](const Prepared &prepared) {
-        start(workflow, prepared, {}, [this, workflow] {
-            if (const std::optional<UpgradeReport> &report = workflow->report())
-                reportAndReview(*report);
-        });
-    });
-}
-
-void UpgradeDialog::rehearse()
-{
-    const auto workflow = std::make_shared<UpgradeRehearsalWorkflow>(report_.value_or(UpgradeReport()));
-    prepare(workflow, [this, workflow](const Prepared &prepared) {
-        start(workflow, prepared, {}, [this, workflow] {
-            const bool hasRun = run_.end().value_or(OperationEnd()).kind == OperationEnd::Kind::Done;
-            if (hasRun || !workflow->report().blockers().empty())
-                reportAndReview(workflow->report());
-        });
-    });
-}
-
-void UpgradeDialog::reportAndReview(const UpgradeReport &report)
-{
-    showReport(report);
-    if (report.blockers().empty())
-        review({report.to, report});
-}
-
-void UpgradeDialog::carryOut()
-{
-    const Result<Consent> consent = Consent::typed(prepared_.forecast.peril, confirm_->typed());
-    if (!offered_ || !consent)
+    showStages();
+    if (!report_ || stage() > Stage::Upgrade)
         return;
-    const std::shared_ptr<UpgradeWorkflow> workflow = std::exchange(offered_, nullptr);
-    start(workflow, prepared_, *consent, [this, workflow] {
-        const int version = workflow->committedVersion();
-        if (version == 0 || version == workspace_.document.project().postgres.version)
-            return;
-        workspace_.document.edit(tr("Set the version to PostgreSQL %1").arg(version), {},
-                                 [version](Project &project) { project.postgres.version = version; });
-        Q_EMIT versionChanged();
+    const std::vector<Error> blockers = report_->blockers();
+    preview.facts.push_back(
+        {tr("Last check"), blockers.empty() ? tr("No blockers") : tr("Resolve the blockers below, and check again")});
+    if (!preview.forecast)
+        return;
+    QStringList findings;
+    for (const Error &blocker : blockers)
+        findings << tr("Blocker: %1").arg(blocker.what) + u'\n' + blocker.hint;
+    for (const Error &warning : report_->warnings())
+        findings << warning.what + u'\n' + warning.hint;
+    preview.forecast->warnings = findings + preview.forecast->warnings;
+}
+
+std::function<Result<PlanInputs>()> UpgradeDialog::planInputs() const
+{
+    return [planned = project(), secrets = workspace().vault.secrets()] { return readPlanInputs(planned, secrets); };
+}
+
+Run *UpgradeDialog::start(ComparedPlan plan, const Consent &consent)
+{
+    const auto upgrade = std::dynamic_pointer_cast<UpgradeWorkflow>(plan.workflow);
+    Run *run = WorkflowDialog::start(std::move(plan), consent);
+    connect(run, &Run::finished, run, [upgrade, &owner = workspace()] {
+        if (const int version = upgrade ? upgrade->committedVersion() : 0; version != 0)
+            owner.recordInProject(tr("Set the version to PostgreSQL %1").arg(version),
+                                  [version](Project &edited) { edited.postgres.version = version; });
     });
-}
-
-void UpgradeDialog::start(const std::shared_ptr<Workflow> &workflow, const Prepared &prepared, const Consent &consent,
-                          std::function<void()> ended)
-{
-    ended_ = std::move(ended);
-    progress_->begin(prepared.forecast.title, OperationProgress::Logs::Folded);
-    stack_->setCurrentIndex(1);
-    stop_->setEnabled(true);
-    run_.recover(workflow, prepared, consent);
-    refresh();
-}
-
-void UpgradeDialog::refresh()
-{
-    const bool isReview = stack_->currentIndex() == 0;
-    const bool isIdle = !planning_.isRunning() && !run_.isRunning();
-    const bool hasPlan = isReview && offered_ && !prepared_.plan.steps.empty();
-    const bool offersRollback = offered_ && offered_->order().to == 0;
-    status_->setVisible(planning_.isRunning());
-    choice_->setVisible(showsStages_);
-    confirm_->setVisible(hasPlan && !prepared_.forecast.peril.isNone());
-    losses_->setVisible(hasPlan && !prepared_.forecast.peril.isNone());
-    continue_->setVisible(hasPlan && prepared_.forecast.peril.isNone());
-    commands_->setVisible(hasPlan);
-    rollBack_->setVisible(isReview && hasKeptData_ && !offersRollback);
-    back_->setVisible(!run_.isRunning() && (!isReview || (!showsStages_ && !continue_->isVisibleTo(this))));
-    check_->setVisible(isReview && showsStages_);
-    rehearse_->setVisible(isReview && showsStages_);
-    stop_->setVisible(run_.isRunning());
-    for (QWidget *widget : std::initializer_list<QWidget *>{version_, rollBack_, back_, check_})
-        widget->setEnabled(isIdle);
-    rehearse_->setEnabled(isIdle && report_ && report_->blockers().empty());
-}
-
-void UpgradeDialog::reject()
-{
-    run_.closeFor(*this);
+    return run;
 }
 
 } // namespace howdah::ui

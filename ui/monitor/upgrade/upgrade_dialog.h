@@ -1,84 +1,49 @@
 #pragma once
 
 #include "core/workflow/upgrade/upgrade_workflow.h"
-#include "ui/monitor/operations/operation_run.h"
+#include "ui/monitor/operations/workflow_dialog.h"
 
-#include <QDialog>
-
+class QButtonGroup;
 class QComboBox;
-class QLabel;
-class QPushButton;
-class QStackedWidget;
 
 namespace howdah::ui {
 
-class InlineQuestion;
-class OperationProgress;
-class TypeToConfirm;
-class UpgradeReview;
-
-/// Guides through the check, the rehearsal and the upgrade to a new major version, and rolls an upgrade back. A run continues when the dialog is
-/// closed.
-class UpgradeDialog final : public QDialog {
+/// The stages of a major upgrade: the check, the rehearsal, the upgrade and its rollback. Each is a run of its own. The dialog starts at the
+/// stage that follows the window's last one.
+class UpgradeDialog final : public WorkflowDialog {
     Q_OBJECT
 
 public:
+    enum class Stage { Check, Rehearsal, Upgrade, Continue, Rollback };
+
     explicit UpgradeDialog(Workspace &workspace, QWidget *parent = nullptr);
 
-    /// Reads the hosts, and offers to continue a run that was interrupted.
-    void inspect();
-    void showReport(const std::optional<UpgradeReport> &report);
-    /// Shows a plan for review.
-    void offer(const std::shared_ptr<UpgradeWorkflow> &workflow, const Prepared &prepared);
-
-    [[nodiscard]] OperationRun &run() { return run_; }
-    [[nodiscard]] bool isPlanning() const { return planning_.isRunning(); }
-    void reject() override;
-
-Q_SIGNALS:
-    void versionChanged(); ///< in the project, which should be saved
+    /// Reads the hosts first, and offers to continue a run that was interrupted.
+    void replan() override;
+    /// Selects the stage that follows this report, without planning it.
+    void setReport(const std::optional<UpgradeReport> &report);
+    /// Selects a stage, without planning it.
+    void setStage(Stage stage);
+    [[nodiscard]] Stage stage() const;
 
 private:
-    [[nodiscard]] QWidget *makeReviewPage();
+    void addStage(Stage stage, const QString &title, const QString &explanation);
     void fillVersions(const Snapshot &snapshot);
     [[nodiscard]] int target() const;
-    /// Plans in the background. A refusal is shown, and `planned` is then not called unless `evenIfRefused`.
-    void prepare(const std::shared_ptr<Workflow> &workflow, const std::function<void(const Prepared &)> &planned,
-                 bool evenIfRefused = false);
-    void review(const UpgradeOrder &order);
-    void check();
-    void rehearse();
-    void reportAndReview(const UpgradeReport &report);
-    void carryOut();
-    void start(const std::shared_ptr<Workflow> &workflow, const Prepared &prepared, const Consent &consent,
-               std::function<void()> ended);
-    void refresh();
+    void planStage();
+    void planned(ComparedPlan plan) override;
+    void describe(OperationPreview &preview) override;
+    void showStages();
+    [[nodiscard]] std::function<Result<PlanInputs>()> planInputs() const override;
+    Run *start(ComparedPlan plan, const Consent &consent) override;
 
-    Workspace &workspace_;
-    OperationRun run_;
     std::optional<UpgradeReport> report_;
-    std::shared_ptr<UpgradeWorkflow> offered_; ///< null = no plan is under review
-    Prepared prepared_;
-    std::function<void()> ended_;
-    int chosen_ = 0; ///< the version that the user has selected; 0 = none
+    std::optional<UpgradeOrder> unfinished_; ///< continues the run that was interrupted
+    int chosen_ = 0;                         ///< the version that the user has selected; 0 = none
+    int inspected_ = 0;                      ///< the version for which the hosts are being read first; 0 = they are not
     bool hasKeptData_ = false;
-    bool showsStages_ = true;
-    QStackedWidget *stack_;
-    QWidget *choice_;
     QComboBox *version_;
-    QLabel *status_;
-    UpgradeReview *review_;
-    InlineQuestion *losses_;
-    TypeToConfirm *confirm_;
-    OperationProgress *progress_;
-    QPushButton *commands_;
-    QPushButton *rollBack_;
-    QPushButton *back_;
-    QPushButton *check_;
-    QPushButton *rehearse_;
-    QPushButton *continue_;
-    QPushButton *stop_;
-    Background planning_; // last: its thread ends first
+    QButtonGroup *stages_;
 };
 
 } // namespace howdah::ui

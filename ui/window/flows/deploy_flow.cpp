@@ -1,11 +1,11 @@
 #include "ui/window/flows/deploy_flow.h"
 
 #include "core/workflow/removal/remove_host_workflow.h"
-#include "ui/wizard/review/dialogs/decommission_dialog.h"
-#include "ui/wizard/review/dialogs/give_back_dialog.h"
-#include "ui/wizard/review/dialogs/remove_host_dialog.h"
-#include "ui/wizard/review/dialogs/secrets_dialogs.h"
-#include "ui/wizard/review/dialogs/update_dialog.h"
+#include "ui/monitor/maintenance/decommission_dialog.h"
+#include "ui/monitor/maintenance/give_back_dialog.h"
+#include "ui/monitor/maintenance/remove_host_dialog.h"
+#include "ui/monitor/maintenance/secrets_dialogs.h"
+#include "ui/monitor/maintenance/update_dialog.h"
 
 #include <utility>
 
@@ -96,37 +96,32 @@ bool DeployFlow::mayOpenDialog()
         Q_EMIT started(); // leads to what runs
         return false;
     }
-    return !dialog_ && !isRefused();
+    return (!dialog_ || dialog_->isHidden()) && !isRefused(); // a closed one waits for its preview to end
 }
 
 void DeployFlow::show(DeploymentDialog *dialog, Maintenance task)
 {
     dialog_ = dialog;
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &DeploymentDialog::agreed, this, [this, dialog, task](std::shared_ptr<const ComparedPlan> plan) {
-        const Consent consent = dialog->consentTo(*plan);
-        start(std::move(plan), consent, task);
-    });
-    if (const auto *removal = qobject_cast<RemoveHostDialog *>(dialog))
-        connect(removal, &RemoveHostDialog::switchoverRequested, this, &DeployFlow::switchoverRequested);
+    connect(dialog, &DeploymentDialog::agreed, this,
+            [this, task](std::shared_ptr<const ComparedPlan> plan, const Consent &consent) {
+                start(std::move(plan), consent, task);
+            });
+    OperationRun::stopWaitingInAll(workspace_);
     dialog->open();
+    dialog->replan();
 }
 
 void DeployFlow::open(Maintenance task)
 {
-    if (!mayOpenDialog())
-        return;
-    show(dialogFor(task, workspace_, window_), task);
-    if (task != Maintenance::RotatePasswords && task != Maintenance::RemoveHost) // there the user chooses first
-        dialog_->preview(dialog_->makeWorkflow());
+    if (mayOpenDialog())
+        show(dialogFor(task, workspace_, window_), task);
 }
 
 void DeployFlow::removeHost(const RemovalOrder &order)
 {
-    if (!mayOpenDialog())
-        return;
-    show(new RemoveHostDialog(workspace_, order, window_), Maintenance::RemoveHost);
-    dialog_->preview(dialog_->makeWorkflow());
+    if (mayOpenDialog())
+        show(new RemoveHostDialog(workspace_, order, window_), Maintenance::RemoveHost);
 }
 
 void DeployFlow::replaceHost(const QString &host, const QString &successor)
@@ -139,7 +134,7 @@ void DeployFlow::replaceHost(const QString &host, const QString &successor)
     // A host that runs only etcd is exchanged in one run, because a project with both of them is invalid.
     removeHost({host});
     QUndoStack *edits = workspace_.document.undoStack();
-    if (!dialog_) {
+    if (!dialog_ || dialog_->isHidden()) {
         edits->undo();
         return;
     }

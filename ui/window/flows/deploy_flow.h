@@ -9,7 +9,7 @@ namespace howdah::ui {
 
 class DeploymentDialog;
 
-/// A workflow that starts in a dialog and runs on the Deploy page.
+/// A workflow that starts in a dialog and runs as the window's Deployment.
 enum class Maintenance {
     Update,
     RotatePasswords,
@@ -49,8 +49,7 @@ Q_SIGNALS:
     /// The comparison after a resume showed something that a person has to see first.
     void reviewNeeded();
     void reviewRequested();
-    void replacementConfirmed(); ///< the project with both hosts must now be saved
-    void switchoverRequested();
+    void replacementConfirmed();            ///< the project with both hosts must now be saved
     void hostRemoved();                     ///< from the cluster and from the project, which must now be saved
     void refused(const howdah::Error &why); ///< nothing was begun
 

@@ -15,7 +15,11 @@ namespace howdah::ui {
 
 LeaveFlow::LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pause, QWidget *window)
     : QObject(window), workspace_(workspace), files_(files), pause_(pause), window_(window)
-{}
+{
+    // Queued: a run that has ended may still edit and save the project.
+    connect(&workspace.deployment, &Run::finished, this, &LeaveFlow::closeWhenIdle, Qt::QueuedConnection);
+    connect(&workspace.operations, &Operations::ended, this, &LeaveFlow::closeWhenIdle, Qt::QueuedConnection);
+}
 
 void LeaveFlow::leaveProject(const std::function<void()> &then)
 {
@@ -27,68 +31,45 @@ bool LeaveFlow::mayClose()
 {
     // For this one time: if the window stays after all, what is changed then is asked about anew.
     const bool agreed = std::exchange(released_, false);
-    const bool leavesOperations = std::exchange(leavesOperations_, false);
     takeTyped(*window_);
-    if (askAboutWork(leavesOperations) || askAboutPause([this, leavesOperations] {
-            leavesOperations_ = leavesOperations;
-            window_->close();
-        }))
+    if (askAboutWork() || askAboutPause([this] { window_->close(); }))
         return false;
     if (agreed || !workspace_.document.isModified())
         return true;
-    files_.leave([this, leavesOperations] {
+    files_.leave([this] {
         released_ = true;
-        leavesOperations_ = leavesOperations;
         window_->close();
     });
     return false;
 }
 
-void LeaveFlow::endBehind()
+bool LeaveFlow::askAboutWork()
 {
-    if (workspace_.operations.titles().isEmpty() || !window_->testAttribute(Qt::WA_DeleteOnClose))
-        return;
-    window_->setAttribute(Qt::WA_DeleteOnClose, false);
-    atWork_ = std::make_unique<QEventLoopLocker>();
-    connect(&workspace_.operations, &Operations::ended, window_, &QObject::deleteLater);
-    for (QWidget *child : window_->findChildren<QWidget *>()) {
-        if (child->isWindow() && child->isVisible())
-            child->close();
-    }
-    files_.letGo();
-    workspace_.operations.requestStop();
-    workspace_.interaction->close(); // nobody is there to answer
+    const bool isDeploying = workspace_.deployment.isRunning();
+    const QStringList titles = workspace_.operations.titles();
+    if (!isDeploying && titles.isEmpty())
+        return false;
+    ask(isDeploying ? tr("The deployment is still running.") : tr("%1 is still in progress.").arg(titles.first()),
+        isDeploying
+            ? tr("If you quit, the running steps are stopped cleanly. You can resume later without repeating completed "
+                 "steps.")
+            : tr("If you quit, the remaining steps are skipped. During a restore or an upgrade the database may be "
+                 "down, so "
+                 "Howdah first finishes the steps that cannot be interrupted. The window stays open until then."),
+        tr("Keep running"), tr("Stop and quit"), false, [this] {
+            isClosing_ = true;
+            workspace_.deployment.requestStop();
+            workspace_.operations.requestStop();
+            closeWhenIdle();
+        });
+    return true;
 }
 
-bool LeaveFlow::askAboutWork(bool leavesOperations)
+void LeaveFlow::closeWhenIdle()
 {
-    if (workspace_.deployment.isRunning()) {
-        ask(tr("The deployment is still running."),
-            tr("If you quit, the running steps are stopped cleanly. You can resume later without repeating completed "
-               "steps."),
-            tr("Keep running"), tr("Stop and quit"), true, [this] {
-                if (!workspace_.deployment.isRunning()) { // it ended while the question was open
-                    window_->close();
-                    return;
-                }
-                connect(&workspace_.deployment, &Deployment::finished, window_, &QWidget::close,
-                        Qt::SingleShotConnection);
-                workspace_.deployment.requestStop();
-            });
-        return true;
-    }
-    if (!leavesOperations && !workspace_.operations.titles().isEmpty()) {
-        ask(tr("%1 is still in progress.").arg(workspace_.operations.titles().first()),
-            tr("If you close the window, steps already started continue on the hosts and the rest are skipped. Repeat "
-               "the operation to complete them. A restore is the exception: it continues until the cluster has a "
-               "leader."),
-            tr("Keep open"), tr("Close"), false, [this] {
-                leavesOperations_ = true;
-                window_->close();
-            });
-        return true;
-    }
-    return false;
+    if (!workspace_.deployment.isRunning() && workspace_.operations.titles().isEmpty()
+        && std::exchange(isClosing_, false))
+        window_->close();
 }
 
 bool LeaveFlow::askAboutPause(const std::function<void()> &then)

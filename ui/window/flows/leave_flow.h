@@ -1,10 +1,8 @@
 #pragma once
 
-#include <QEventLoopLocker>
 #include <QObject>
 
 #include <functional>
-#include <memory>
 
 class QMessageBox;
 
@@ -26,13 +24,11 @@ public:
     void leaveProject(const std::function<void()> &then);
     /// May the window close now? If not, it closes by itself once the user has agreed.
     [[nodiscard]] bool mayClose();
-    /// For a window that closes while something is asked of the cluster: it is not seen any more, and is deleted when that has ended. What
-    /// can be left out is; a restore goes on until there is a leader. The program ends no sooner.
-    void endBehind();
 
 private:
-    /// Of work that somebody should know the end of. Whoever agrees closes the window.
-    bool askAboutWork(bool leavesOperations = false);
+    /// Of work that somebody should know the end of. If the user agrees, the window closes when the work has stopped.
+    bool askAboutWork();
+    void closeWhenIdle();
     /// Of a pause of failover whose end was promised: without this window nobody keeps that. `then` follows once it is answered.
     bool askAboutPause(const std::function<void()> &then);
     /// Ends a check and a comparison, which change nothing on the hosts; `then` follows.
@@ -44,9 +40,8 @@ private:
     ProjectFiles &files_;
     PauseKeeper &pause_;
     QWidget *window_;
-    bool released_ = false;         ///< nothing is to be saved
-    bool leavesOperations_ = false; ///< they end without their window
-    std::unique_ptr<QEventLoopLocker> atWork_;
+    bool isClosing_ = false; ///< when the runs have stopped
+    bool released_ = false;  ///< nothing is to be saved
 };
 
 } // namespace howdah::ui

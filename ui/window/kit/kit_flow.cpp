@@ -49,7 +49,7 @@ void KitFlow::check()
                  secrets = workspace_.vault.secrets()](const std::stop_token &) { return kitStatus(project, secrets); },
                 [this, id = workspace_.document.project().id](const KitStatus &status) {
                     delete reminder_;
-                    if (!due_ && id == workspace_.document.project().id && status.isOutOfDate())
+                    if (!due_ && id == workspace_.document.project().id && id != postponed_ && status.isOutOfDate())
                         remind(describe(status));
                     check();
                 });
@@ -61,7 +61,11 @@ void KitFlow::remind(const QString &text)
     card->setObjectName(QStringLiteral("kitReminder"));
     card->setHeadline(text);
     connect(card->addButton(tr("Save recovery kit…")), &QPushButton::clicked, this, &KitFlow::save);
-    connect(card->addButton(tr("Not now")), &QPushButton::clicked, card, &QObject::deleteLater);
+    connect(card->addButton(tr("Not now")), &QPushButton::clicked, this, [this, card] {
+        postponed_ = workspace_.document.project().id;
+        card->deleteLater();
+    });
+    card->setButtonsInRow();
     reminder_ = card;
     notices_.addPassing(card);
 }

@@ -30,8 +30,9 @@ private:
     NoticeArea &notices_;
     QWidget *window_;
     QPointer<QWidget> reminder_;
-    bool due_ = false; ///< the check waits for the secrets
-    Background work_;  // last: its thread ends first
+    QString postponed_; ///< the project for which this window reminds no more
+    bool due_ = false;  ///< the check waits for the secrets
+    Background work_;   // last: its thread ends first
 };
 
 } // namespace howdah::ui

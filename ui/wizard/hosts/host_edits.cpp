@@ -1,5 +1,5 @@
 #include "ui/wizard/hosts/host_edits.h"
-#include "core/project/availability/failover_preset.h"
+#include "core/project/suggested_settings.h"
 
 #include <QRegularExpression>
 
@@ -113,9 +113,7 @@ void addEmptyMember(Project &project)
 
 Project suggestedProject()
 {
-    Project project = newProject();
-    applyPreset(presetOfNewProjects, project.patroni);
-    project.patroni.selfFencing = true;
+    Project project = projectWithSuggestedSettings();
     for (const char *name : {"pg1", "pg2", "pg3", "lb1"})
         addHost(project, {QLatin1String(name), {}, {}, 0});
     return project;

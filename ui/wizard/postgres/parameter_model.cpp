@@ -1,5 +1,7 @@
 #include "ui/wizard/postgres/parameter_model.h"
 
+#include "core/project/parameter_table.h"
+#include "core/project/start_parameters.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
 #include "ui/wizard/postgres/member_size.h"
@@ -20,6 +22,8 @@ ParameterModel::ParameterModel(Workspace &workspace, QObject *parent)
     follow();
     connect(&workspace_.document, &ProjectDocument::changed, this, &ParameterModel::follow);
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ParameterModel::follow);
+    connect(&workspace_.monitor, &ClusterMonitor::changed, this, &ParameterModel::followMonitor);
+    followMonitor();
 }
 
 int ParameterModel::rowCount(const QModelIndex &parent) const
@@ -37,40 +41,61 @@ QVariant ParameterModel::data(const QModelIndex &index, int role) const
     if (!index.isValid())
         return {};
     const Row &row = rows_[static_cast<std::size_t>(index.row())];
-    const Finding *finding = findingOf(row);
+    if (role == CodeRole)
+        return index.column() != Restart;
+    if (index.column() == Value)
+        return valueData(row, role);
+    if (index.column() == Running)
+        return runningData(row, role);
+    if (role != Qt::DisplayRole)
+        return {};
+    if (index.column() == Restart)
+        return needsRestart(row.name) ? tr("required") : QString();
+    return index.column() == Name ? row.name : row.unit;
+}
+
+QVariant ParameterModel::valueData(const Row &row, int role) const
+{
+    const auto finding = std::ranges::find(findings_, prefix + row.name, &Finding::field);
+    const bool isWrong = finding != findings_.end();
+    const QString automatic = !row.computed.isEmpty()                                        ? row.computed
+                              : row.isSet && !asked_.contains(row.name) && row.own.isEmpty() ? tr("computed on deploy")
+                                                                                             : tr("default");
+    const QString shown = row.own.isEmpty() ? automatic : row.own;
     switch (role) {
-    case Qt::DisplayRole:
-    case Qt::EditRole:
-        switch (index.column()) {
-        case Name: return row.name;
-        case Computed: return row.computed.isEmpty() ? QStringLiteral("–") : row.computed;
-        default: return row.own;
-        }
-    case CodeRole: return true;
-    case MutedRole:
-        // What is overridden, or not known yet, does not hold.
-        return index.column() == Computed && (!row.own.isEmpty() || row.computed.isEmpty());
-    case StrongRole: return index.column() == Own;
+    case Qt::DisplayRole: return shown;
+    case Qt::EditRole: return row.own;
+    case MutedRole: return row.own.isEmpty();
+    case StrongRole: return !row.own.isEmpty();
     case StateRole:
-        return finding == nullptr || index.column() != Own
-                   ? QVariant()
-                   : QVariant::fromValue(finding->severity == Severity::Problem ? State::Problem : State::Warning);
+        return isWrong ? QVariant::fromValue(finding->severity == Severity::Problem ? State::Problem : State::Warning)
+                       : QVariant();
     case Qt::ToolTipRole:
     case ReasonRole:
-        if (finding != nullptr)
+        if (isWrong)
             return finding->text;
-        return index.column() == Own ? tr("Double-click or press F2 to override") : QVariant();
-    case Qt::AccessibleTextRole:
-        if (finding != nullptr && index.column() == Own)
-            return tr("%1, %2").arg(row.own, finding->text);
-        return data(index, Qt::DisplayRole);
+        return row.own.isEmpty() ? tr("Double-click or press F2 to override")
+                                 : tr("Without this value: %1").arg(automatic);
+    case Qt::AccessibleTextRole: return isWrong ? tr("%1, %2").arg(shown, finding->text) : shown;
     default: return {};
     }
 }
 
+QVariant ParameterModel::runningData(const Row &row, int role) const
+{
+    const RunningValue running = running_.value(row.name.toLower());
+    if (role == Qt::DisplayRole)
+        return running.value;
+    if (running.next.isEmpty())
+        return role == Qt::ToolTipRole ? running.value : QVariant();
+    if (role == StateRole)
+        return QVariant::fromValue(State::Warning);
+    return role == Qt::ToolTipRole ? tr("%1 after the pending restart").arg(running.next) : QVariant();
+}
+
 bool ParameterModel::setData(const QModelIndex &index, const QVariant &value, int role)
 {
-    if (!index.isValid() || role != Qt::EditRole || index.column() != Own)
+    if (!index.isValid() || role != Qt::EditRole || index.column() != Value)
         return false;
     const QString name = rows_[static_cast<std::size_t>(index.row())].name;
     const QString own = value.toString().trimmed();
@@ -89,8 +114,10 @@ QVariant ParameterModel::headerData(int section, Qt::Orientation orientation, in
         return {};
     switch (section) {
     case Name: return tr("Parameter");
-    case Computed: return known_ ? tr("Computed") : tr("Computed on deploy");
-    case Own: return tr("Override");
+    case Running: return tr("Running");
+    case Value: return tr("Project");
+    case Unit: return tr("Unit");
+    case Restart: return tr("Restart");
     default: return {};
     }
 }
@@ -100,7 +127,7 @@ Qt::ItemFlags ParameterModel::flags(const QModelIndex &index) const
     if (!index.isValid())
         return Qt::NoItemFlags;
     const Qt::ItemFlags base = QAbstractTableModel::flags(index) | Qt::ItemNeverHasChildren;
-    return index.column() == Own ? base | Qt::ItemIsEditable : base;
+    return index.column() == Value ? base | Qt::ItemIsEditable : base;
 }
 
 int ParameterModel::rowFor(const QString &name)
@@ -112,7 +139,7 @@ int ParameterModel::rowFor(const QString &name)
         const auto found = std::find_if(rows_.begin(), rows_.end(), [&](const Row &row) { return row.name == wanted; });
         return found == rows_.end() ? -1 : static_cast<int>(found - rows_.begin());
     };
-    if (find() < 0) {
+    if (!isSet(find())) {
         asked_ << wanted;
         follow();
     }
@@ -124,10 +151,15 @@ bool ParameterModel::hasOwn(int row) const
     return row >= 0 && row < rowCount() && !rows_[static_cast<std::size_t>(row)].own.isEmpty();
 }
 
+bool ParameterModel::isSet(int row) const
+{
+    return row >= 0 && row < rowCount() && rows_[static_cast<std::size_t>(row)].isSet;
+}
+
 void ParameterModel::reset(int row)
 {
     if (hasOwn(row))
-        setData(index(row, Own), QString(), Qt::EditRole);
+        setData(index(row, Value), QString(), Qt::EditRole);
 }
 
 void ParameterModel::follow()
@@ -141,18 +173,18 @@ void ParameterModel::follow()
     const QMap<QString, QString> bySize = tunedParameters(HostSize{qint64{1} << 40, 512, 0}, withoutOwn);
 
     QMap<QString, Row> rows;
-    for (auto it = computed.cbegin(); it != computed.cend(); ++it) {
-        const bool fixed = size || bySize.value(it.key()) == it.value();
-        rows.insert(it.key(), Row{it.key(), fixed ? it.value() : QString(), {}});
+    const int version = project.postgres.version > 0 ? std::min(project.postgres.version, newestKnownPostgres())
+                                                     : newestKnownPostgres();
+    for (const ParameterRow &known : parameterRows()) {
+        if (known.first <= version && version <= known.last)
+            rows.insert(known.name, {known.name, known.form.unit, false, {}, {}});
     }
     const QMap<QString, QString> &own = project.postgres.parameters;
-    for (auto it = own.cbegin(); it != own.cend(); ++it) {
-        rows[it.key()].name = it.key();
-        rows[it.key()].own = it.value();
-    }
     asked_.removeIf([&](const QString &name) { return own.contains(name); });
-    for (const QString &name : asked_)
-        rows[name].name = name;
+    for (const QString &name : computed.keys() + own.keys() + asked_) {
+        const bool isKnown = size || bySize.value(name) == computed.value(name);
+        rows[name] = {name, rows.value(name).unit, true, isKnown ? computed.value(name) : QString(), own.value(name)};
+    }
 
     findings_.clear();
     for (const Finding &finding : workspace_.document.openFindings()) {
@@ -173,18 +205,20 @@ void ParameterModel::follow()
         rows_ = wanted;
         endResetModel();
     }
-    if (known_ != size.has_value()) {
-        known_ = size.has_value();
-        Q_EMIT headerDataChanged(Qt::Horizontal, Computed, Computed);
-    }
 }
 
-const Finding *ParameterModel::findingOf(const Row &row) const
+void ParameterModel::followMonitor()
 {
-    const QString field = prefix + row.name;
-    const auto found = std::find_if(findings_.begin(), findings_.end(),
-                                    [&](const Finding &finding) { return finding.field == field; });
-    return found == findings_.end() ? nullptr : &*found;
+    const ClusterMonitor &monitor = workspace_.monitor;
+    const auto leader = monitor.facts().constFind(monitor.status().leader);
+    QMap<QString, RunningValue> running;
+    if (leader != monitor.facts().cend()) {
+        const ServerSettings settings = leader->settings.value_or(ServerSettings());
+        for (const auto &[name, setting] : settings.inForce.asKeyValueRange())
+            running.insert(name, {withUnit(setting.value, setting.form), setting.next.value_or(QString())});
+    }
+    if (std::exchange(running_, running) != running)
+        Q_EMIT dataChanged(index(0, Running), index(rowCount() - 1, Running));
 }
 
 } // namespace howdah::ui

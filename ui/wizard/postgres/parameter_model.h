@@ -6,12 +6,12 @@
 
 namespace howdah::ui {
 
-/// Every parameter of PostgreSQL that will be set: what Howdah computes, and the DBA's own value where there is one.
+/// Every parameter of PostgreSQL, with the value on the leader and the project's: the DBA's own, or else the one that Howdah computes.
 class ParameterModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Name, Computed, Own, ColumnCount };
+    enum Column { Name, Running, Value, Unit, Restart, ColumnCount };
 
     explicit ParameterModel(Workspace &workspace, QObject *parent = nullptr);
 
@@ -26,23 +26,35 @@ public:
     /// The row of a parameter, which is made a row when it was none; its own value is still to be entered. -1: no name.
     int rowFor(const QString &name);
     [[nodiscard]] bool hasOwn(int row) const;
+    /// A deployment sets it, or the user has asked for it by name.
+    [[nodiscard]] bool isSet(int row) const;
+    [[nodiscard]] bool hasRunningValues() const { return !running_.isEmpty(); }
     void reset(int row);
 
 private:
     struct Row {
         QString name;
-        QString computed;
+        QString unit;
+        bool isSet = false;
+        QString computed; ///< "" = none, or it depends on hosts that were not checked
         QString own;
-        bool operator==(const Row &) const = default;
     };
+    struct RunningValue {
+        QString value;
+        QString next; ///< after a restart; "" = none is pending
+        bool operator==(const RunningValue &) const = default;
+    };
+
     void follow();
-    [[nodiscard]] const Finding *findingOf(const Row &row) const;
+    void followMonitor();
+    [[nodiscard]] QVariant valueData(const Row &row, int role) const;
+    [[nodiscard]] QVariant runningData(const Row &row, int role) const;
 
     Workspace &workspace_;
     std::vector<Row> rows_;
-    QStringList asked_; ///< added by name, without a value yet
-    bool known_ = false;
-    std::vector<Finding> findings_; ///< of postgres.parameters alone
+    QMap<QString, RunningValue> running_; ///< by name, in lower case
+    QStringList asked_;                   ///< added by name, without a value yet
+    std::vector<Finding> findings_;       ///< of postgres.parameters alone
 };
 
 } // namespace howdah::ui

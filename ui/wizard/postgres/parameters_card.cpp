@@ -1,5 +1,6 @@
 #include "ui/wizard/postgres/parameters_card.h"
 
+#include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/text.h"
@@ -16,11 +17,30 @@
 
 namespace howdah::ui {
 
+namespace {
+
+class ParameterFilter final : public QSortFilterProxyModel {
+public:
+    ParameterFilter(ParameterModel &model, QObject *parent) : QSortFilterProxyModel(parent), model_(model) {}
+
+protected:
+    [[nodiscard]] bool filterAcceptsRow(int row, const QModelIndex &parent) const override
+    {
+        return filterRegularExpression().pattern().isEmpty() ? model_.isSet(row)
+                                                             : QSortFilterProxyModel::filterAcceptsRow(row, parent);
+    }
+
+private:
+    ParameterModel &model_;
+};
+
+} // namespace
+
 ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
       model_(new ParameterModel(workspace, this)),
-      filtered_(new QSortFilterProxyModel(this)),
+      filtered_(new ParameterFilter(*model_, this)),
       source_(mutedLabel()),
       filter_(new QLineEdit),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set value"))),
@@ -43,6 +63,10 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     table_->verticalHeader()->setDefaultSectionSize(26);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
+    table_->horizontalHeader()->setSectionResizeMode(ParameterModel::Name, QHeaderView::Interactive);
+    table_->setColumnWidth(ParameterModel::Name, QFontMetrics(codeFont()).horizontalAdvance(QString(33, u'x')));
+    for (const int narrow : {ParameterModel::Unit, ParameterModel::Restart})
+        table_->horizontalHeader()->setSectionResizeMode(narrow, QHeaderView::ResizeToContents);
     table_->horizontalHeader()->setHighlightSections(false);
     table_->horizontalHeader()->setFixedHeight(28);
     table_->setFixedHeight(28 + 10 * 26 + 2);
@@ -100,6 +124,7 @@ void ParametersCard::showSource()
 void ParametersCard::showCurrent()
 {
     const QString typed = filter_->text().trimmed();
+    table_->setColumnHidden(ParameterModel::Running, !model_->hasRunningValues());
     add_->setEnabled(!typed.isEmpty());
     reset_->setEnabled(model_->hasOwn(filtered_->mapToSource(table_->currentIndex()).row()));
 }
@@ -107,11 +132,11 @@ void ParametersCard::showCurrent()
 void ParametersCard::add()
 {
     // The one that is shown when the filter leaves one; else exactly what was typed.
-    const QModelIndex only = filtered_->rowCount() == 1 ? filtered_->index(0, ParameterModel::Own) : QModelIndex();
+    const QModelIndex only = filtered_->rowCount() == 1 ? filtered_->index(0, ParameterModel::Value) : QModelIndex();
     const int row = only.isValid() ? filtered_->mapToSource(only).row() : model_->rowFor(filter_->text());
     if (row < 0)
         return;
-    const QModelIndex cell = filtered_->mapFromSource(model_->index(row, ParameterModel::Own));
+    const QModelIndex cell = filtered_->mapFromSource(model_->index(row, ParameterModel::Value));
     table_->setCurrentIndex(cell);
     table_->setFocus();
     table_->edit(cell);

@@ -14,7 +14,7 @@ namespace howdah::ui {
 
 class ParameterModel;
 
-/// PostgreSQL's parameters: computed from the hosts' size, each to be overridden.
+/// The editor of PostgreSQL's parameters. It lists those that a deployment sets, and searches all.
 class ParametersCard final : public QWidget {
     Q_OBJECT
 

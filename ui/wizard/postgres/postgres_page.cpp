@@ -46,7 +46,9 @@ PostgresPage::PostgresPage(Workspace &workspace, QWidget *parent)
 
 void PostgresPage::showParameter(const QString &name)
 {
-    reveal(parameters_->find(name));
+    QWidget *filter = parameters_->find(name);
+    reveal(parameters_->table()); // scrolls as far as its last row
+    reveal(filter);
 }
 
 void PostgresPage::showMessages()

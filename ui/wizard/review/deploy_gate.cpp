@@ -101,7 +101,7 @@ void addCheckWarnings(DeployGate &gate, const Workspace &workspace)
         gate.items.push_back(
             {State::Warning,
              names.isEmpty() ? sentence(project, warning.text) : QStringLiteral("%1: %2").arg(names, warning.text),
-             sentence(project, warning.hint),
+             withFieldLabels(warning.hint),
              {},
              false});
     }

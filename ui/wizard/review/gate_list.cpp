@@ -1,5 +1,6 @@
 #include "ui/wizard/review/gate_list.h"
 
+#include "ui/document/tasks.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -7,6 +8,7 @@
 #include <QCheckBox>
 #include <QGridLayout>
 #include <QLabel>
+#include <QPushButton>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -94,9 +96,17 @@ QWidget *GateList::rowOf(const GateItem &item)
     layout->addWidget(text, 0, 1);
     int next = 1;
     if (!item.detail.isEmpty()) {
-        QLabel *detail = textLabel(breakable(item.detail));
+        QLabel *detail = textLabel(breakable(withTaskNames(item.detail)));
         detail->setForegroundRole(QPalette::PlaceholderText);
         layout->addWidget(detail, next++, 1);
+    }
+    for (const Task &task : tasksIn(item.detail)) {
+        if (QStringList{QStringLiteral("check"), QStringLiteral("deploy"), QStringLiteral("plan")}.contains(
+                task.command)) // this page
+            continue;
+        auto *button = new QPushButton(task.title + u'…');
+        offerTask(*button, task);
+        layout->addWidget(button, next++, 1, Qt::AlignLeft);
     }
     if (!item.rule.isEmpty()) {
         auto *accept = new QCheckBox(tr("Accepted"));

@@ -18,6 +18,8 @@ public:
 
     /// Null = there is no comparison.
     void setComparison(const std::shared_ptr<const ComparedPlan> &compared);
+    /// Copies the changes of others, and the current secrets, from the hosts. It requires no comparison.
+    void merge();
 
 Q_SIGNALS:
     void compareRequested();
@@ -25,7 +27,6 @@ Q_SIGNALS:
 private:
     void showRefusal(const Error &refusal, int revision);
     void showOverwriting(const Error &refusal);
-    void merge();
     void takeMerged(const Project &before, const Pulled &pulled);
     void showFailure(const Error &error);
     void allowOverwriting(int revision);

@@ -149,7 +149,7 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
                             .arg(lost)
                             .arg(voters.size())
                             .arg(context.project.cluster),
-                        PlanText::tr("run howdahctl recover instead (desktop app: Cluster > Recover), which rebuilds "
+                        PlanText::tr("run howdahctl recover instead, which rebuilds "
                                      "etcd and starts the most advanced member first")));
 }
 
@@ -186,9 +186,8 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
         return context.factsOf(*voter).etcdAlarms().contains(QLatin1String("NOSPACE"));
     });
     if (isFull)
-        plan.refuse(
-            refusal("etcd-full", PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
-                    PlanText::tr("free space in etcd first with howdahctl recover (desktop app: Cluster > Recover)")));
+        plan.refuse(refusal("etcd-full", PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
+                            PlanText::tr("free space in etcd first with howdahctl recover")));
 }
 
 /// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.

@@ -188,7 +188,7 @@ std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &le
     if (waiting.isEmpty())
         return {};
     return {{PlanText::tr("changes settings that require a restart: %1").arg(waiting.join(QStringLiteral(", "))),
-             PlanText::tr("run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT")}};
+             PlanText::tr("run a rolling restart afterward, with howdahctl restart --role any PROJECT")}};
 }
 
 void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &plan)

@@ -125,7 +125,7 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     if (found != nullptr && saysRunning(facts) && found->text != listen && !listensElsewhere(host, facts))
         notes.push_back(
             {PlanText::tr("makes PostgreSQL on %1 listen on %2 after its next restart").arg(host.name, listen),
-             PlanText::tr("run a rolling restart afterward, in Monitor or with howdahctl restart --role any PROJECT")});
+             PlanText::tr("run a rolling restart afterward, with howdahctl restart --role any PROJECT")});
     const YamlValue *restApi = config.find(QStringLiteral("restapi"));
     if (restApi != nullptr && restApi->find(QStringLiteral("allowlist")) == nullptr)
         notes.push_back(

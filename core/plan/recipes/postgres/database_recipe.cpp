@@ -155,11 +155,8 @@ std::vector<Note> unknownPasswordNotes(const PlanContext &context, const QString
     const QString name = secret_name::databaseOwner(owner);
     if (!isUnknown(context.inputs.secrets, name) || startsFromBackup(context) || nobodyLeads(context))
         return {};
-    return {
-        {PlanText::tr("creates role %1 without a password, because its password is unknown").arg(owner),
-         PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1 (desktop app: Maintenance > "
-                      "Rotate passwords)")
-             .arg(name)}};
+    return {{PlanText::tr("creates role %1 without a password, because its password is unknown").arg(owner),
+             PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1").arg(name)}};
 }
 
 void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)

@@ -46,7 +46,7 @@ private:
     [[nodiscard]] std::optional<Error> refusedLayout() const { return sizing_.refusedLayout(order_); }
     [[nodiscard]] std::optional<Error> refusedRoom() const;
     [[nodiscard]] QStringList found() const;
-    [[nodiscard]] QStringList effects() const;
+    void addEffects(OperationForecast &forecast) const;
     [[nodiscard]] std::vector<Loss> losses() const;
 
     const Project &project_;
@@ -174,36 +174,39 @@ QStringList Restoring::found() const
     return lines + target_.found;
 }
 
-QStringList Restoring::effects() const
+void Restoring::addEffects(OperationForecast &forecast) const
 {
     const QString &on = order_.on;
     const QString amount = cost_.method == RestoreMethod::FullCopy
                                ? copyEstimate(status_).text
                                : Words::tr("It starts from that member’s files and downloads only what differs.");
-    QStringList lines{
-        Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2").arg(on, amount)};
-    if (order_.onlyCopy)
-        return lines
-               << Words::tr(
-                      "The restored data directory is placed next to the current one on %1. Nothing else is changed.")
-                      .arg(on);
-    if (order_.inPlace)
-        lines << Words::tr("%1 is not a replica during that time. If the restore fails, it must be reinitialized.")
+    QStringList &lines = forecast.effects;
+    lines << Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2").arg(on, amount);
+    if (order_.onlyCopy) {
+        lines << Words::tr(
+                     "The restored data directory is placed next to the current one on %1. Nothing else is changed.")
                      .arg(on);
+        return;
+    }
+    forecast.downtime = cost_.downtime;
+    if (order_.inPlace)
+        forecast.warn(
+            Words::tr("%1 is not a replica during that time. If the restore fails, it must be reinitialized.").arg(on));
     lines << Words::tr("PostgreSQL is then stopped on all members until %1 becomes the leader with the restored data. "
                        "Expect about a minute of downtime.")
                  .arg(on);
     if (status_.members.size() > 1)
         lines << Words::tr("%1 runs without replicas until the other members are rewound or reinitialized.").arg(on);
     if (project_.patroni.synchronousMode == SynchronousMode::Strict && status_.members.size() > 1)
-        lines << Words::tr("Writes are blocked until a replica is available, because synchronous mode is strict.");
+        forecast.warn(
+            Words::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));
     if (order_.inPlace)
-        return lines << Words::tr(
-                            "No current data directory is kept. The one on %1 is overwritten last, after the restored "
-                            "data is verified and backed up. The previous state then exists only in the repository.")
-                            .arg(status_.leader);
-    return lines << Words::tr(
-               "The current data directories are renamed and kept on the members until you remove them.");
+        forecast.warn(
+            Words::tr("No current data directory is kept. The one on %1 is overwritten last, after the restored "
+                      "data is verified and backed up. The previous state then exists only in the repository.")
+                .arg(status_.leader));
+    else
+        lines << Words::tr("The current data directories are renamed and kept on the members until you remove them.");
 }
 
 std::vector<Loss> Restoring::losses() const
@@ -238,10 +241,11 @@ RecoveryPicture Restoring::picture()
     picture.verdict = RecoveryVerdict::Restore;
     picture.summary = forecast.title + QLatin1Char('.');
     picture.steps = restoreSteps(order_, members());
-    forecast.effects = target_.effects + effects();
+    forecast.effects = target_.effects;
+    addEffects(forecast);
     forecast.danger = order_.onlyCopy ? 1 : 3;
     if (!order_.onlyCopy) {
-        forecast.effects += logicalEffectsOfRestore(status_.logical);
+        forecast.warn(logicalEffectsOfRestore(status_.logical));
         forecast.peril = {project_.cluster, losses()};
         picture.withheld = status_.logical.declared;
     }

@@ -405,7 +405,7 @@ std::vector<Loss> lossesOf(const RecoveryLook &look, const RecoveryPicture &pict
             {picture.etcd.survivor.isEmpty()
                  ? Words::tr("all data stored in etcd")
                  : Words::tr("etcd changes that the member on %1 has not received").arg(picture.etcd.survivor),
-             picture.etcd.meaning});
+             picture.etcd.meaning, false});
     if (look.leader.isEmpty()) {
         for (const QString &name : picture.unknown)
             losses.push_back(
@@ -472,6 +472,9 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
     forecast.danger = picture.steps.empty() ? 0 : forecast.peril.isNone() ? 1 : 3;
     picture.summary = summaryOf(look, picture);
     heedLeaderLock(project, look, picture);
+    forecast.warnings = forecast.effects;
+    if (look.leader.isEmpty())
+        forecast.downtime = Words::tr("Writes resume when a member has become the leader");
     return picture;
 }
 

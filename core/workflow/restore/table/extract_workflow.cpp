@@ -125,7 +125,7 @@ RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
                                     "changed."))
                 .arg(order_.destination())};
     if (!order_.isDump())
-        forecast.effects += logicalEffectsOfRecoveryFrom(order_.database, !order_.table.isEmpty(), status.logical);
+        forecast.warn(logicalEffectsOfRecoveryFrom(order_.database, !order_.table.isEmpty(), status.logical));
     return picture;
 }
 

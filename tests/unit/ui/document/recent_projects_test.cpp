@@ -152,7 +152,7 @@ protected:
     }
     State stateOf(const ClusterStatus &status)
     {
-        ui::observe(entry_, status, {{"pg1", HostFacts()}}, noon);
+        ui::observe(entry_, {}, status, {{"pg1", HostFacts()}}, noon);
         return entry_.state;
     }
     RecentProject entry_ = ui::describeProject(sampleProject(), "/x");
@@ -179,7 +179,7 @@ TEST_F(ObserveTest, TheWorstIsSaid)
 
 TEST_F(ObserveTest, NobodyReachedIsUnknownAndNoProblem)
 {
-    ui::observe(entry_, status(), {}, noon);
+    ui::observe(entry_, {}, status(), {}, noon);
     EXPECT_EQ(entry_.state, State::Unknown);
     EXPECT_EQ(entry_.whenWord, ui::WhenWord::Tried);
     EXPECT_TRUE(entry_.history.isEmpty()) << "nobody looked";
@@ -189,10 +189,10 @@ TEST_F(ObserveTest, TheHistoryKeepsTheWorstOfACellAndSevenDays)
 {
     ClusterStatus bad = status();
     bad.paused = true;
-    ui::observe(entry_, bad, {{"pg1", HostFacts()}}, noon);
-    ui::observe(entry_, status(), {{"pg1", HostFacts()}}, noon.addSecs(60));
+    ui::observe(entry_, {}, bad, {{"pg1", HostFacts()}}, noon);
+    ui::observe(entry_, {}, status(), {{"pg1", HostFacts()}}, noon.addSecs(60));
     EXPECT_EQ(entry_.history.last(), State::Warning);
-    ui::observe(entry_, status(), {{"pg1", HostFacts()}}, noon.addDays(7));
+    ui::observe(entry_, {}, status(), {{"pg1", HostFacts()}}, noon.addDays(7));
     EXPECT_EQ(entry_.history.size(), 1);
     EXPECT_EQ(entry_.history.last(), State::Ok);
 }

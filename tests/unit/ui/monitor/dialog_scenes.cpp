@@ -2,9 +2,11 @@
 
 #include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/runner.h"
+#include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
+#include "tests/unit/ui/monitor/recovery_preview.h"
 #include "tests/unit/workflow/restore/found.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 #include "ui/monitor/activity/activity_tab.h"
@@ -64,8 +66,8 @@ Scene recovery(const QString &name, const std::function<void(Found &)> &bend)
         Found found;
         found.project.cluster = "orders-prod";
         bend(found);
-        auto *made = new ui::RecoveryDialog(workspace, false);
-        made->setPicture(found.picture());
+        auto *made = new ui::RecoveryDialog(workspace);
+        showPicture(*made, found.picture());
         return made;
     });
 }
@@ -80,8 +82,9 @@ Scene upgrade(const QString &name, bool rollsBack)
             if (rollsBack)
                 cluster.keepOldData({"pg1", "pg2"});
             auto *made = new ui::UpgradeDialog(workspace);
-            made->showReport(order.checked);
-            made->offer(std::make_shared<UpgradeWorkflow>(order), cluster.prepared(order));
+            made->setReport(order.checked);
+            made->setStage(rollsBack ? ui::UpgradeDialog::Stage::Rollback : ui::UpgradeDialog::Stage::Upgrade);
+            made->setPlan(ui::ComparedPlan{cluster.prepared(order), std::make_shared<UpgradeWorkflow>(order)});
             return made;
         });
 }
@@ -117,11 +120,13 @@ std::vector<Scene> monitorDialogScenes()
         dialog("upgrade-blockers", plain,
                [](ui::Workspace &workspace) {
                    auto *made = new ui::UpgradeDialog(workspace);
-                   made->showReport(UpgradeReport{17,
-                                                  18,
-                                                  {{"column-type", "public.audit.call", "reg*", "orders"},
-                                                   {"extension", "vector", {}, "orders", {"pg2", "pg3"}},
-                                                   {"physical-slot", "reports"}}});
+                   made->setReport(UpgradeReport{17,
+                                                 18,
+                                                 {{"column-type", "public.audit.call", "reg*", "orders"},
+                                                  {"extension", "vector", {}, "orders", {"pg2", "pg3"}},
+                                                  {"physical-slot", "reports"}}});
+                   const auto check = std::make_shared<UpgradeCheckWorkflow>(18);
+                   made->setPlan(ui::ComparedPlan{planWorkflow(*check, UpgradableCluster().snapshot()), check});
                    return made;
                }),
         upgrade("upgrade", false),
@@ -149,19 +154,19 @@ std::vector<Scene> monitorDialogScenes()
                  }),
         dialog("restore", withSpace,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::RestoreDialog(workspace, false);
+                   auto *made = new ui::RestoreDialog(workspace);
                    made->choose(ui::RestoreDialog::Choice::Cluster);
                    return made;
                }),
         dialog("restore-copy", withSpace,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::RestoreDialog(workspace, false);
+                   auto *made = new ui::RestoreDialog(workspace);
                    made->findChild<ui::TargetField *>()->setKind(TargetKind::Backup);
                    return made;
                }),
         dialog("restore-table", withSpace,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::RestoreDialog(workspace, false);
+                   auto *made = new ui::RestoreDialog(workspace);
                    made->choose(ui::RestoreDialog::Choice::Extract);
                    made->findChild<QLineEdit *>("extractTable")->setText("sales.orders");
                    made->findChild<QLineEdit *>("extractDestination")->setText("orders_old");
@@ -169,7 +174,7 @@ std::vector<Scene> monitorDialogScenes()
                }),
         dialog("restore-before-drop", withSpace,
                [](ui::Workspace &workspace) {
-                   auto *made = new ui::RestoreDialog(workspace, false);
+                   auto *made = new ui::RestoreDialog(workspace);
                    made->choose(ui::RestoreDialog::Choice::Extract);
                    made->findChild<ui::TargetField *>()->setKind(TargetKind::BeforeDrop);
                    made->findChild<QLineEdit *>("extractTable")->setText("orders");
@@ -180,7 +185,7 @@ std::vector<Scene> monitorDialogScenes()
                [](ui::Workspace &workspace) {
                    const RecoveryWorkflow restore(
                        RestoreOrder{timeTarget(QDateTime::currentDateTimeUtc().addSecs(-600))});
-                   return new ui::PlanDialog(planWorkflow(restore, ui::monitorSnapshot(workspace)));
+                   return new ui::PlanDialog(planWorkflow(restore, ui::monitorSnapshot(workspace)), false);
                }),
         dialog("files", plain,
                [](ui::Workspace &workspace) {
@@ -287,7 +292,7 @@ std::vector<Scene> monitorDialogScenes()
                        list.copies.back().bytes = 412'000'000'000;
                    }
                    list.copies.front().state = KeptCopy::State::Open;
-                   auto *made = new ui::KeptCopiesDialog(workspace, false);
+                   auto *made = new ui::KeptCopiesDialog(workspace);
                    made->setCopies(list);
                    return made;
                }),

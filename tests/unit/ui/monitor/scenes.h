@@ -9,6 +9,8 @@ namespace howdah::test {
 [[nodiscard]] std::vector<Scene> monitorScenes();
 /// Its dialogs, which have a size of their own.
 [[nodiscard]] std::vector<Scene> monitorDialogScenes();
+/// The dialogs whose run is a deployment.
+[[nodiscard]] std::vector<Scene> maintenanceScenes();
 /// Add replica and Replace host.
 [[nodiscard]] std::vector<Scene> scalingScenes();
 

@@ -2,13 +2,16 @@
 
 #include "tests/support/ui/scene_checks.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
+#include "ui/monitor/monitor_page.h"
 #include "ui/monitor/operations/operation_dialog.h"
 #include "ui/monitor/restore/restore_dialog.h"
+#include "ui/monitor/topology/topology_view.h"
 #include "ui/widgets/chip.h"
 
 #include <gtest/gtest.h>
 
 #include <QPushButton>
+#include <QScrollBar>
 
 #include <algorithm>
 
@@ -72,23 +75,22 @@ TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
 TEST(MonitorScenes, NoDialogClipsAnything)
 {
     EXPECT_EQ(checkScenes(monitorDialogScenes(), dialogSizes, Around::Menus).join('\n').toStdString(), "");
+    EXPECT_EQ(checkScenes(maintenanceScenes(), dialogSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
-/// A dialog whose run has ended. `make` scripts the hosts' answers and creates it.
-Scene afterRun(const QString &name, const std::function<QDialog *(ScriptedCluster &)> &make)
+/// Monitor with a run that has ended. `make` scripts the hosts' answers and creates its dialog.
+Scene afterRun(const QString &name, const std::function<ui::WorkflowDialog *(ScriptedCluster &)> &make)
 {
     return {name, [make](std::shared_ptr<void> &keep) -> QWidget * {
                 const auto cluster = std::make_shared<ScriptedCluster>();
                 keep = cluster;
-                QDialog *dialog = make(*cluster);
-                dialog->show();
-                for (QPushButton *button : dialog->findChildren<QPushButton *>()) {
-                    if (button->property("changesHosts").toBool() && button->isVisible())
-                        button->click();
-                }
+                auto *page = new ui::MonitorPage(*cluster->workspace);
+                ui::WorkflowDialog *dialog = make(*cluster); // deletes itself when its run starts
+                dialog->replan();
+                dialog->actionButton()->click();
                 EXPECT_TRUE(cluster->workspace->isBusy());
                 EXPECT_TRUE(waitUntil([&] { return !cluster->workspace->isBusy(); }));
-                return dialog;
+                return page;
             }};
 }
 
@@ -113,12 +115,25 @@ TEST(MonitorScenes, NoRunClipsAnything)
                                         .err = "ERROR: could not write to file \"pg_wal/xlogtemp.4711\": No space "
                                                "left on device\n",
                                         .status = 1});
-            auto *dialog = new ui::RestoreDialog(*cluster.workspace, false);
-            dialog->look();
-            return dialog;
+            return new ui::RestoreDialog(*cluster.workspace);
         })};
-    constexpr QSize laptop[] = {{1100, 680}, {780, 430}};
-    EXPECT_EQ(checkScenes(scenes, laptop).join('\n').toStdString(), "");
+    constexpr QSize laptop[] = {{1366, 620}, {1024, 500}};
+    EXPECT_EQ(checkScenes(scenes, laptop, Around::Menus).join('\n').toStdString(), "");
+}
+
+TEST(MonitorScenes, TheTopologyWithAPoolerFitsOnALaptop)
+{
+    const std::unique_ptr<ui::Workspace> workspace = workspaceFor(pooledProject());
+    LiveSample sample(pooledProject());
+    runsEndpoints(sample);
+    ui::MonitorPage page(*workspace);
+    page.resize(1366, 620);
+    page.show();
+    sample.showIn(*workspace);
+    settle();
+    const auto *graph = page.findChild<ui::TopologyView *>();
+    EXPECT_EQ(graph->horizontalScrollBar()->maximum(), 0);
+    EXPECT_EQ(graph->verticalScrollBar()->maximum(), 0);
 }
 
 } // namespace

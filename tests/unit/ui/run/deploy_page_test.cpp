@@ -15,6 +15,7 @@
 #include "ui/run/lane_view.h"
 #include "ui/run/log_area.h"
 #include "ui/run/result_card.h"
+#include "ui/theme/fonts.h"
 
 #include <gtest/gtest.h>
 
@@ -202,7 +203,7 @@ TEST_F(DeployPages, FailuresAreAnnounced)
     SampleRun run(workspace->document.project());
     run.failNext({ErrorKind::RemoteExit, "No memory", {}, {}});
     workspace->deployment.replay(run.compared, run.events, {});
-    EXPECT_EQ(page.failures()->announcement(), "Deployment stopped on pg1: No memory");
+    EXPECT_EQ(page.failures()->announcement(), "The run stopped on pg1: No memory");
     EXPECT_EQ(page.failures()->accessibleName(), page.failures()->announcement());
 }
 
@@ -229,9 +230,7 @@ TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
     EXPECT_TRUE(says("WAL archiving is working"));
     EXPECT_TRUE(says("all hosts match the project"));
     EXPECT_EQ(button("Stop"), nullptr);
-    const QSignalSpy monitor(&page, &DeployPage::monitorRequested);
-    button("Open Monitor")->click();
-    EXPECT_EQ(monitor.count(), 1);
+    EXPECT_TRUE(button("Open Monitor")->isDefault());
 }
 
 TEST_F(DeployPages, TheResultNamesTheWorkflowAndItsNextStep)
@@ -330,7 +329,7 @@ TEST_F(DeployPages, AnUnwritableJournalIsAFailureOfNoHost)
     end.error = Error{ErrorKind::Io, "Could not write the run log", "free some space", {}};
     workspace->deployment.replay(run.compared, {}, end);
     EXPECT_TRUE(says("Could not write the run log"));
-    EXPECT_EQ(page.failures()->announcement(), "Deployment stopped: Could not write the run log");
+    EXPECT_EQ(page.failures()->announcement(), "The run stopped: Could not write the run log");
 }
 
 TEST_F(DeployPages, TwelveHostsGetTabsAndLowLanes)
@@ -447,6 +446,17 @@ TEST(ProofList, EvidenceIsATextToKeep)
     EXPECT_TRUE(text.contains("read back through 192.0.2.20:5001 from replica 192.0.2.12"));
     EXPECT_TRUE(text.contains("Install packages"));
     EXPECT_FALSE(text.contains(secretMarker));
+}
+
+TEST_F(DeployPages, OnALaptopALogHasTwelveLinesBelowTheResult)
+{
+    SampleRun run(workspace->document.project());
+    run.runSteps(1'000);
+    run.end(RunOutcome::Succeeded);
+    page.resize(1134, 570);
+    workspace->deployment.replay(run.compared, run.events, run.proven());
+    settle();
+    EXPECT_GE(page.logs()->log("pg1")->view()->viewport()->height(), 12 * QFontMetrics(codeFont()).height());
 }
 
 } // namespace

@@ -38,7 +38,9 @@ ui::SeenCluster sampleSeen()
         "diff",
         ago(qint64{13} * 3600),
         ago(qint64{9} * 86400),
-        {"PostgreSQL 17.6", "Patroni 4.0.6"}};
+        {"PostgreSQL 17.6", "Patroni 4.0.6"},
+        41,
+        ago(qint64{3} * 86400)};
 }
 
 Scene startScene(const QString &name, const std::function<void(RecentFixture &)> &fill,
@@ -89,6 +91,13 @@ void RecentFixture::addSamples()
     seen("crm-test", State::NeedsYou, "Ready to resume", ago(86400), WhenWord::Ended);
     seen("telemetry-eu", State::Warning, "Last backup 3 days old", ago(86400), WhenWord::Seen);
     seen("billing-prod", State::Problem, "etcd 1 of 3 members", ago(7300), WhenWord::Seen);
+    recent.update(recent.all().front().path, [](RecentProject &entry) {
+        ui::SeenCluster &cluster = entry.seen.emplace(sampleSeen());
+        cluster.members.back().lag = 9'000'000'000;
+        cluster.diskPercent = 93;
+        cluster.backupEnded = ago(qint64{3} * 86400);
+        cluster.restoreTestFailed = true;
+    });
     seen("orders-prod", State::Ok, "Healthy", ago(730), WhenWord::Seen);
     recent.update(recent.all().front().path, [](RecentProject &entry) {
         entry.seen = sampleSeen();
@@ -137,7 +146,7 @@ std::vector<Scene> startScenes()
                 for (QObject *child : page.children()) {
                     if (auto *model = qobject_cast<ui::ProjectModel *>(child)) {
                         for (int row = 0; row < 4; ++row)
-                            page.setChecking(model->index(row).data(ui::PathRole).toString(), true);
+                            page.setChecking(model->index(row, 0).data(ui::PathRole).toString(), true);
                     }
                 }
             }),

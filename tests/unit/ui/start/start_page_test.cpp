@@ -6,7 +6,7 @@
 #include "tests/unit/ui/start/scenes.h"
 #include "ui/start/command_link.h"
 #include "ui/start/fresh_switch.h"
-#include "ui/start/project_delegate.h"
+#include "ui/start/project_preview.h"
 #include "ui/start/seen_text.h"
 #include "ui/widgets/data_role.h"
 
@@ -16,10 +16,10 @@
 #include <QDragEnterEvent>
 #include <QFile>
 #include <QLineEdit>
-#include <QListView>
 #include <QMimeData>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTest>
 
 namespace howdah::test {
@@ -44,7 +44,7 @@ protected:
         }
         return *page_;
     }
-    QListView *list() { return page().findChild<QListView *>(); }
+    QTableView *list() { return page().findChild<QTableView *>(); }
     QLineEdit *field() { return page().findChild<QLineEdit *>(); }
     QPushButton *button(const QString &text)
     {
@@ -80,20 +80,6 @@ protected:
     RecentFixture fixture_;
     std::unique_ptr<StartPage> page_;
 };
-
-TEST_F(StartPageTest, OpenStaysInPlaceWhateverThePreviewShows)
-{
-    fixture_.addSamples();
-    const QPushButton *open = button("Open");
-    settle();
-    const QPoint place = open->mapTo(&page(), QPoint());
-    ASSERT_GT(list()->model()->rowCount(), 1);
-    for (int row = 0; row < list()->model()->rowCount(); ++row) {
-        list()->setCurrentIndex(list()->model()->index(row, 0));
-        settle();
-        EXPECT_EQ(open->mapTo(&page(), QPoint()), place) << row;
-    }
-}
 
 TEST_F(StartPageTest, CutsNoLineInALowWindow)
 {
@@ -169,7 +155,7 @@ TEST_F(StartPageTest, AMissingFileStaysAndCanBeLocatedOrRemoved)
     const RecentProject gone = fixture_.add("gone", sampleProject(), true);
     const QModelIndex row = (page(), list()->model()->index(0, 0));
     ASSERT_TRUE(waitUntil([&] { return row.data(ui::MissingRole).toBool(); }));
-    EXPECT_EQ(row.data(ui::StateRole).value<State>(), State::Unknown);
+    EXPECT_EQ(row.siblingAtColumn(ProjectModel::Health).data(ui::StateRole).value<State>(), State::Unknown);
 
     QSignalSpy locate(&page(), &StartPage::locateRequested);
     QSignalSpy opened(&page(), &StartPage::openRequested);
@@ -177,22 +163,7 @@ TEST_F(StartPageTest, AMissingFileStaysAndCanBeLocatedOrRemoved)
     EXPECT_EQ(locate.count(), 1) << "opening it can only mean looking for it";
     EXPECT_EQ(opened.count(), 0);
 
-    QStyleOptionViewItem option;
-    option.rect = list()->visualRect(row);
-    QPoint onLocate;
-    QPoint onRemove;
-    for (int x = option.rect.left(); x < option.rect.right(); ++x) {
-        const QPoint point(x, option.rect.center().y() + 10);
-        const auto link = ui::ProjectDelegate::linkAt(option, point);
-        if (link == ui::ProjectDelegate::Link::Locate)
-            onLocate = point;
-        if (link == ui::ProjectDelegate::Link::Remove)
-            onRemove = point;
-    }
-    ASSERT_FALSE(onLocate.isNull());
-    QTest::mouseClick(list()->viewport(), Qt::LeftButton, {}, onLocate);
-    EXPECT_EQ(locate.count(), 2);
-    QTest::mouseClick(list()->viewport(), Qt::LeftButton, {}, onRemove);
+    QTest::keyClick(list(), Qt::Key_Delete);
     ASSERT_TRUE(waitUntil([&] { return fixture_.recent.all().empty(); }));
 
     fixture_.recent.insert(gone, 0);
@@ -210,7 +181,7 @@ TEST_F(StartPageTest, AFileThatIsNoProjectSaysWhy)
     file.close();
     const QModelIndex row = (page(), list()->model()->index(0, 0));
     ASSERT_TRUE(waitUntil([&] { return row.data(ui::MissingRole).toBool(); }));
-    EXPECT_FALSE(row.data(ui::ReasonRole).toString().isEmpty());
+    EXPECT_FALSE(row.siblingAtColumn(ProjectModel::Health).data().toString().isEmpty());
 }
 
 TEST_F(StartPageTest, CheckingIsShownPerRowAndCanBeStopped)
@@ -222,7 +193,7 @@ TEST_F(StartPageTest, CheckingIsShownPerRowAndCanBeStopped)
     const QStringList paths = check.first().first().toStringList();
     EXPECT_EQ(paths.size(), 8) << "the missing one cannot be asked";
     page().setChecking(paths.first(), true);
-    EXPECT_EQ(list()->model()->index(0, 0).data(ui::StateRole).value<State>(), State::Running);
+    EXPECT_EQ(list()->model()->index(0, ProjectModel::Health).data(ui::StateRole).value<State>(), State::Running);
     QSignalSpy stop(&page(), &StartPage::stopCheckRequested);
     QTest::mouseClick(button("Stop checking"), Qt::LeftButton);
     EXPECT_EQ(stop.count(), 1);
@@ -259,9 +230,22 @@ TEST_F(StartPageTest, ProjectsAndPlaybooksCanBeDropped)
 TEST_F(StartPageTest, NarrowWindowsHaveNoPreview)
 {
     fixture_.addSamples();
+    const auto *preview = page().findChild<ui::ProjectPreview *>();
+    EXPECT_FALSE(preview->isVisible());
     EXPECT_TRUE(button("Open")->isVisible());
-    page().resize(1024, 600);
-    EXPECT_FALSE(button("Open")->isVisible());
+    page().resize(1900, 900);
+    EXPECT_TRUE(preview->isVisible());
+}
+
+TEST_F(StartPageTest, EveryFigureSortsTheWorstClusterFirstAndTheUnknownLast)
+{
+    fixture_.addSamples();
+    for (const int column : {ProjectModel::Health, ProjectModel::Lag, ProjectModel::Disk, ProjectModel::Backup,
+                             ProjectModel::RestoreTest}) {
+        list()->sortByColumn(column, Qt::AscendingOrder);
+        EXPECT_EQ(shown().first(), "billing-prod") << column;
+        EXPECT_EQ(shown().at(1), column == ProjectModel::Health ? "crm-test" : "orders-prod") << column;
+    }
 }
 
 TEST(ProjectModel, IsAProperModelAndReadsRowsAloud)
@@ -270,8 +254,8 @@ TEST(ProjectModel, IsAProperModelAndReadsRowsAloud)
     fixture.addSamples();
     ProjectModel model(fixture.recent);
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    const QString aloud = model.index(0).data(Qt::AccessibleTextRole).toString();
-    EXPECT_TRUE(aloud.startsWith("orders-prod, Healthy, seen 12 min ago, ")) << aloud.toStdString();
+    const QString aloud = model.index(0, ProjectModel::Health).data(Qt::AccessibleTextRole).toString();
+    EXPECT_TRUE(aloud.startsWith("Healthy, seen 12 min ago")) << aloud.toStdString();
     fixture.recent.remove(fixture.recent.all().front().path);
     fixture.add("another", sampleProject());
     EXPECT_EQ(model.rowCount(), 9);
@@ -313,9 +297,11 @@ TEST_F(StartPageTest, SaysWhoLeadsAndWhatAnAlertKnowsUntilNothingIsSeen)
     status.members.push_back({"pg2", {}, MemberRole::Leader, "running", 1, {}});
     const Alert full{AlertKind::DiskFilling, AlertLevel::Problem, {}, "pg2", "/data1 is full", {}, {}, now};
     fixture_.recent.update(path, [&](RecentProject &entry) {
-        ui::observe(entry, status, {{"pg2", HostFacts()}}, now, {full});
+        ui::observe(entry, {}, status, {{"pg2", HostFacts()}}, now, {full});
     });
-    const auto row = [&] { return list()->model()->index(0, 0).data(Qt::AccessibleTextRole).toString(); };
+    const auto row = [&] {
+        return list()->model()->index(0, ProjectModel::Health).data(Qt::AccessibleTextRole).toString();
+    };
     EXPECT_TRUE(row().contains("/data1 is full") && row().contains("pg2 is the leader")) << row().toStdString();
     fixture_.recent.update(path, [&](RecentProject &entry) { ui::observeNothing(entry, {}, now); });
     EXPECT_FALSE(row().contains("is the leader"));

@@ -14,6 +14,7 @@
 
 #include <gmock/gmock.h>
 
+#include <QAction>
 #include <QLabel>
 #include <QStatusBar>
 #include <QTemporaryDir>
@@ -163,13 +164,15 @@ TEST(StatusLine, KeepsItsHeightSoThatNoButtonMoves)
 {
     QMainWindow window;
     window.setCentralWidget(new QWidget);
-    ui::StatusLine line(*window.statusBar());
+    QAction showWork;
+    ui::StatusLine line(*window.statusBar(), &showWork);
     line.say(ui::State::Ok, {});
     window.resize(600, 400);
     window.show();
     settle();
     const QRect before = window.centralWidget()->geometry();
     line.say(ui::State::Ok, "Check finished");
+    line.setWork("In progress: Backup");
     settle();
     EXPECT_TRUE(window.centralWidget()->geometry() == before);
 }

@@ -3,13 +3,13 @@
 #include "ui/document/files/recent_projects.h"
 #include "ui/start/connect_dialog.h"
 #include "ui/start/start_page.h"
+#include "ui/widgets/text.h"
 #include "ui/window/main_window.h"
 #include "ui/window/mode_bar.h"
 #include "ui/wizard/step_rail.h"
 
 #include <gmock/gmock.h>
 
-#include <QLabel>
 #include <QTemporaryDir>
 
 namespace howdah::test::header_test {
@@ -29,7 +29,7 @@ TEST(Header, AndTheRailKeepInSetUpWhatMonitorFoundWrong)
         sample.showIn(window.workspace());
         window.goTo(ui::Step::Hosts);
         QString header;
-        for (const QLabel *label : window.findChild<ui::ModeBar *>()->findChildren<QLabel *>())
+        for (const auto *label : window.findChild<ui::ModeBar *>()->findChildren<ui::ElidedLabel *>())
             header += label->text() + '\n';
         EXPECT_THAT(header.toStdString(), HasSubstr(words));
         const QModelIndex deploy =

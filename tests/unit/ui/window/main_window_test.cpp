@@ -191,68 +191,6 @@ TEST_F(MainWindowTest, GivingUpChangesCountsForOneClosingOnly)
     EXPECT_TRUE(window_.isVisible());
 }
 
-TEST_F(MainWindowTest, AnOperationIsInSightForAsLongAsItGoesOn)
-{
-    window_.begin(sampleProject());
-    const auto *work = window_.findChild<QLabel *>("work");
-    window_.workspace().operations.add("Restart pg2");
-    EXPECT_TRUE(work->isVisible());
-    EXPECT_EQ(work->text(), "In progress: Restart pg2");
-    window_.workspace().operations.remove("Restart pg2");
-    EXPECT_TRUE(work->text().isEmpty());
-}
-
-TEST_F(MainWindowTest, ARunningOperationIsAskedAboutBeforeItCloses)
-{
-    window_.begin(sampleProject());
-    window_.workspace().operations.add("Restart pg2");
-    window_.close();
-    EXPECT_TRUE(window_.isVisible());
-    auto *question = window_.findChild<QMessageBox *>();
-    ASSERT_NE(question, nullptr);
-    EXPECT_TRUE(question->text().contains("Restart pg2"));
-    EXPECT_TRUE(question->defaultButton()->text().contains("Keep"));
-    window_.workspace().operations.remove("Restart pg2");
-    question->close();
-    window_.close();
-    EXPECT_TRUE(waitUntil([&] { return !window_.isVisible(); }));
-}
-
-// A restore that has stopped the cluster does not stop before there is a leader: no window may freeze over that.
-TEST_F(MainWindowTest, AWindowThatIsLeftWaitsUnseenForWhatCannotBeStopped)
-{
-    const QPointer<MainWindow> window = new MainWindow(noAccess(), recent_);
-    window->setAttribute(Qt::WA_DeleteOnClose);
-    window->show();
-    window->begin(sampleProject());
-    window->workspace().document.edit("Port", {}, [](Project &project) { project.postgres.port = 5444; });
-    ui::Operations &operations = window->workspace().operations;
-    operations.add("Restore cluster demo");
-    bool isAsked = false;
-    QObject::connect(&operations, &ui::Operations::stopRequested, &window_, [&] { isAsked = true; });
-    window->close();
-    auto *question = window->findChild<QMessageBox *>();
-    ASSERT_NE(question, nullptr);
-    for (QAbstractButton *button : question->buttons()) {
-        if (question->buttonRole(button) == QMessageBox::DestructiveRole)
-            button->click();
-    }
-    QAbstractButton *discard = nullptr;
-    ASSERT_TRUE(waitUntil([&] {
-        for (const QMessageBox *box : window->findChildren<QMessageBox *>())
-            discard = box->button(QMessageBox::Discard);
-        return discard != nullptr;
-    })) << "what is not saved is asked about, too";
-    EXPECT_TRUE(window->isVisible());
-    discard->click();
-    ASSERT_TRUE(waitUntil([&] { return !window->isVisible(); }));
-    EXPECT_TRUE(isAsked);
-    QTest::qWait(0);
-    ASSERT_FALSE(window.isNull()) << "it is still at work";
-    operations.remove("Restore cluster demo");
-    EXPECT_TRUE(waitUntil([&] { return window.isNull(); }));
-}
-
 TEST_F(MainWindowTest, AProjectWhoseHostsAreStillBeingCheckedClosesWithoutAQuestion)
 {
     ui::Access silent = noAccess();

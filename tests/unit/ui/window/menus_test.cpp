@@ -48,7 +48,7 @@ TEST_F(MenusTest, TheLocatorFindsTasksByTheirUsualNames)
     for (const auto &[query, wanted] : {std::pair{"recover table", "Recover a table or database"},
                                         {"add database", "Databases"},
                                         {"pooler", "Connection pooling"},
-                                        {"pull", "Review"},
+                                        {"pull", "Update project from the cluster"},
                                         {"rolling restart", "Restart"},
                                         {"kill query", "Activity"},
                                         {"pitr", "Point-in-time recovery"}}) {

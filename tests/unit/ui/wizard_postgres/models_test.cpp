@@ -68,12 +68,12 @@ TEST(ParameterModel, ValuesThatHangOnTheHostsAreUnknownBeforeACheck)
     const auto workspace = workspaceFor(sampleProject());
     ParameterModel model(*workspace);
     const QAbstractItemModelTester tester(&model, fatal);
-    const QModelIndex buffers = model.index(rowOf(model, "shared_buffers"), ParameterModel::Computed);
-    const QModelIndex level = model.index(rowOf(model, "wal_level"), ParameterModel::Computed);
-    EXPECT_EQ(buffers.data().toString(), "–");
+    const QModelIndex buffers = model.index(rowOf(model, "shared_buffers"), ParameterModel::Value);
+    const QModelIndex level = model.index(rowOf(model, "wal_level"), ParameterModel::Value);
+    EXPECT_EQ(buffers.data().toString(), "computed on deploy");
     EXPECT_EQ(level.data().toString(), "replica");
     answerAll(*workspace);
-    EXPECT_EQ(model.index(rowOf(model, "shared_buffers"), ParameterModel::Computed).data().toString(), "4096MB");
+    EXPECT_EQ(model.index(rowOf(model, "shared_buffers"), ParameterModel::Value).data().toString(), "4096MB");
 }
 
 TEST(ParameterModel, AnOwnValueIsSetAndTakenBack)
@@ -82,7 +82,7 @@ TEST(ParameterModel, AnOwnValueIsSetAndTakenBack)
     ParameterModel model(*workspace);
     const QAbstractItemModelTester tester(&model, fatal);
     const int row = rowOf(model, "work_mem");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Own), " 32MB ", Qt::EditRole));
+    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), " 32MB ", Qt::EditRole));
     EXPECT_EQ(workspace->document.project().postgres.parameters.value("work_mem"), "32MB");
     EXPECT_TRUE(model.hasOwn(row));
     model.reset(row);
@@ -96,7 +96,7 @@ TEST(ParameterModel, AnyParameterCanBeNamed)
     const QAbstractItemModelTester tester(&model, fatal);
     EXPECT_EQ(model.rowFor("  "), -1);
     const int row = model.rowFor("statement_timeout");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Own), "1min", Qt::EditRole));
+    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), "1min", Qt::EditRole));
     EXPECT_EQ(workspace->document.project().postgres.parameters.value("statement_timeout"), "1min");
     EXPECT_EQ(model.rowFor("statement_timeout"), rowOf(model, "statement_timeout"));
 }
@@ -106,8 +106,8 @@ TEST(ParameterModel, AnOwnedParameterIsAProblemInItsRow)
     const auto workspace = workspaceFor(sampleProject());
     ParameterModel model(*workspace);
     const int row = model.rowFor("archive_mode");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Own), "off", Qt::EditRole));
-    EXPECT_EQ(model.index(row, ParameterModel::Own).data(ui::StateRole).value<ui::State>(), ui::State::Problem);
+    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), "off", Qt::EditRole));
+    EXPECT_EQ(model.index(row, ParameterModel::Value).data(ui::StateRole).value<ui::State>(), ui::State::Problem);
 }
 
 TEST(MemberSize, TheSmallestHostDecides)
@@ -166,6 +166,28 @@ TEST(PostgresMeaning, TheGreatestLagIsNotAllThatAFailoverCanLose)
     for (const ui::Meaning &meaning : ui::postgresMeanings(project, std::nullopt))
         all += meaning.text;
     EXPECT_TRUE(all.contains("at most 1 MiB of WAL, plus that of the last 30 s")) << all.toStdString();
+}
+
+TEST(ParameterModel, ShowsTheLeadersValueTheUnitAndTheRestart)
+{
+    const auto workspace = workspaceFor(sampleProject());
+    const ParameterModel model(*workspace);
+    EXPECT_FALSE(model.hasRunningValues());
+    HostFacts leader;
+    leader.patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
+    leader.patroniCluster =
+        QJsonObject{{"members", QJsonArray{QJsonObject{{"name", "pg1"}, {"role", "leader"}, {"state", "running"}}}}};
+    leader.settings.emplace().inForce.insert("shared_buffers", {"16384", {"integer", "8kB"}, {}, {}, "1GB"});
+    workspace->monitor.replay(sampleProject(),
+                              {{"pg1", QDateTime::currentMSecsSinceEpoch(), leader, Look::Repository}});
+    const auto cell = [&](const char *name, int column) { return model.index(rowOf(model, name), column); };
+    EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(), "128MB");
+    EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(ui::StateRole).value<ui::State>(),
+              ui::State::Warning);
+    EXPECT_EQ(cell("shared_buffers", ParameterModel::Unit).data(), "8kB");
+    EXPECT_NE(cell("shared_buffers", ParameterModel::Restart).data(), "");
+    EXPECT_EQ(cell("lock_timeout", ParameterModel::Restart).data(), "");
+    EXPECT_FALSE(model.isSet(rowOf(model, "lock_timeout")));
 }
 
 } // namespace

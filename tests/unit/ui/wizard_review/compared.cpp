@@ -80,13 +80,4 @@ Simulation deployedWithCertificates()
     return deployed;
 }
 
-ui::ComparedPlan previewOf(const ui::DeploymentDialog &dialog, const Simulation &cluster)
-{
-    const std::shared_ptr<Workflow> workflow = dialog.makeWorkflow();
-    Snapshot snapshot{cluster.project, cluster.inputs, cluster.facts, {}, QDateTime::currentDateTimeUtc()};
-    ClusterSession session(cluster.project, {});
-    const Result<> decided = workflow->decide(snapshot, session, {});
-    return {planWorkflow(*workflow, snapshot), workflow, {}, decided ? std::nullopt : std::optional(decided.error())};
-}
-
 } // namespace howdah::test

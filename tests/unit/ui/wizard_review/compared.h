@@ -2,7 +2,6 @@
 
 #include "tests/unit/plan/simulation.h"
 #include "ui/document/workspace.h"
-#include "ui/wizard/review/dialogs/deployment_dialog.h"
 
 namespace howdah::test {
 
@@ -19,7 +18,5 @@ namespace howdah::test {
 [[nodiscard]] ui::ComparedPlan offeringPostgres(const char *version);
 /// The sample project, deployed with a real CA and real certificates.
 [[nodiscard]] Simulation deployedWithCertificates();
-/// What the dialog's preview would find on that cluster.
-[[nodiscard]] ui::ComparedPlan previewOf(const ui::DeploymentDialog &dialog, const Simulation &cluster);
 
 } // namespace howdah::test

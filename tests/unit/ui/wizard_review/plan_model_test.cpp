@@ -2,8 +2,8 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/plan/scenarios.h"
+#include "tests/unit/ui/monitor/maintenance/dialog_fixture.h"
 #include "tests/unit/ui/wizard_review/compared.h"
-#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
 #include "ui/widgets/data_role.h"
 #include "ui/wizard/review/item_view.h"
 

@@ -1,15 +1,8 @@
 #include "tests/unit/ui/wizard_review/scenes.h"
 
 #include "tests/support/ui/samples.h"
-#include "tests/unit/plan/member_list.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
-#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
-#include "ui/wizard/review/dialogs/decommission_dialog.h"
-#include "ui/wizard/review/dialogs/give_back_dialog.h"
-#include "ui/wizard/review/dialogs/remove_host_dialog.h"
-#include "ui/wizard/review/dialogs/secrets_dialogs.h"
-#include "ui/wizard/review/dialogs/update_dialog.h"
 #include "ui/wizard/review/item_view.h"
 #include "ui/wizard/review/review_page.h"
 
@@ -61,29 +54,6 @@ Project erasing()
     Project project = sampleProject();
     project.disks.allowWipe = {{"pg2", "virtio-pg2-data"}};
     return project;
-}
-
-QWidget *updateDialog(std::shared_ptr<void> &keep)
-{
-    const std::shared_ptr<ui::Workspace> workspace = workspaceFor(plainProject());
-    keep = workspace;
-    auto *dialog = new ui::UpdateDialog(*workspace);
-    dialog->setPlan(offeringPostgres("17.10-1"));
-    return dialog;
-}
-
-template <typename Dialog> Scene dialogScene(const QString &name, bool previewed)
-{
-    return {name, [previewed](std::shared_ptr<void> &keep) -> QWidget * {
-                Simulation cluster = deployedWithCertificates();
-                listMembers(cluster.facts, {"pg1", "pg2", "pg3"});
-                const std::shared_ptr<ui::Workspace> workspace = workspaceFor(cluster.project);
-                keep = workspace;
-                auto *dialog = new Dialog(*workspace);
-                if (previewed)
-                    dialog->setPlan(previewOf(*dialog, cluster));
-                return dialog;
-            }};
 }
 
 } // namespace
@@ -157,17 +127,13 @@ std::vector<Scene> reviewScenes()
               [](ui::Workspace &workspace, ui::ReviewPage &page) {
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
                   choose(page, "Format");
-                  for (const ui::ItemView *view : page.findChildren<ui::ItemView *>())
-                      buttonOf(*view, ui::ItemView::tr("Full script"))->click();
+                  for (const ui::ItemView *view : page.findChildren<ui::ItemView *>()) {
+                      for (QAbstractButton *button : view->findChildren<QAbstractButton *>()) {
+                          if (button->text().remove('&') == ui::ItemView::tr("Full script").remove('&'))
+                              button->click();
+                      }
+                  }
               }),
-        {"update", updateDialog},
-        dialogScene<ui::PasswordsDialog>("passwords", false),
-        dialogScene<ui::PasswordsDialog>("passwords-preview", true),
-        dialogScene<ui::CertificatesDialog>("certificates", true),
-        dialogScene<ui::AuthorityDialog>("authority", true),
-        dialogScene<ui::GiveBackDialog>("give-back", true),
-        dialogScene<ui::RemoveHostDialog>("remove-host", true),
-        dialogScene<ui::DecommissionDialog>("decommission", true),
     };
 }
 

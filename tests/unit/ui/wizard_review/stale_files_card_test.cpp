@@ -1,8 +1,8 @@
 #include "ui/wizard/review/stale_files_card.h"
 
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/monitor/maintenance/dialog_fixture.h"
 #include "tests/unit/ui/wizard_review/compared.h"
-#include "tests/unit/ui/wizard_review/dialogs/dialog_fixture.h"
 #include "ui/wizard/review/review_page.h"
 
 #include <gmock/gmock.h>

@@ -21,7 +21,7 @@ TEST(AwaitedRestart, IsNamedBeforehand)
     const std::vector<Note> notes = notesOf(simulation.plan());
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_EQ(notes.front().what.toStdString(), "changes settings that require a restart: max_connections");
-    EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("in Monitor or with howdahctl restart"));
+    EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("howdahctl restart"));
 }
 
 TEST(AwaitedRestart, IsNotNamedForTheSameValueInAnotherUnit)

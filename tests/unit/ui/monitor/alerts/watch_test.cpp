@@ -132,35 +132,12 @@ TEST_F(Watching, AnOperationIsBusyUntilItEnds)
 {
     show();
     EXPECT_FALSE(workspace_->isBusy());
-    {
-        ui::OperationRun run(*workspace_);
-        run.start(Pause{});
-        EXPECT_TRUE(workspace_->isBusy());
-        EXPECT_EQ(workspace_->operations.titles().size(), 1);
-        EXPECT_TRUE(waitUntil([&] { return run.end().has_value(); })); // nobody is reached
-        EXPECT_FALSE(workspace_->isBusy());
-        run.start(Pause{});
-    }
-    EXPECT_FALSE(workspace_->isBusy()) << "one that is destroyed while it runs leaves nothing behind";
+    const ui::Run &run = ui::OperationRun::launch(*workspace_, Pause{});
+    EXPECT_TRUE(workspace_->isBusy());
+    EXPECT_EQ(workspace_->operations.titles().size(), 1);
+    EXPECT_TRUE(waitUntil([&] { return run.end().has_value(); })); // nobody is reached
+    EXPECT_FALSE(workspace_->isBusy());
     EXPECT_FALSE(workspace_->monitor.log().entries().empty());
-}
-
-TEST_F(Watching, ADialogThatWasClosedAtWorkComesBackWithAFailureWhileSomebodyWatches)
-{
-    show();
-    const QPointer<QDialog> dialog = new QDialog(new QWidget(&page_)); // of a page that is not in front
-    auto *run = new ui::OperationRun(*workspace_, dialog);
-    dialog->show();
-    run->start(Pause{}); // nobody is reached
-    run->closeFor(*dialog);
-    EXPECT_FALSE(dialog->isVisible());
-    ASSERT_TRUE(waitUntil([&] { return dialog == nullptr || dialog->isVisible(); }));
-    ASSERT_NE(dialog, nullptr);
-
-    run->start(Pause{});
-    run->closeFor(*dialog);
-    page_.hide();
-    EXPECT_TRUE(waitUntil([&] { return dialog == nullptr; }));
 }
 
 TEST(AlertModel, RowsFollowTheFindings)

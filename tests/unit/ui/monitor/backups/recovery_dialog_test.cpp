@@ -2,7 +2,8 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
-#include "ui/widgets/forms/type_to_confirm.h"
+#include "tests/unit/ui/monitor/recovery_preview.h"
+#include "ui/widgets/forms/fold.h"
 
 #include <gtest/gtest.h>
 
@@ -41,8 +42,10 @@ RecoveryPicture withoutPg3()
 
 class RecoveryDialogs : public testing::Test {
 protected:
-    explicit RecoveryDialogs(bool readOnly = false) : dialog_(*workspace_, readOnly)
+    explicit RecoveryDialogs(bool readOnly = false) : dialog_(*workspace_)
     {
+        workspace_->setReadOnly(readOnly);
+        dialog_.findChild<ui::Fold *>()->setChecked(true);
         dialog_.setAttribute(Qt::WA_DeleteOnClose, false);
         workspace_->monitor.replay(sample_.project, sample_.samples());
         dialog_.open();
@@ -75,26 +78,25 @@ protected:
 
 TEST_F(RecoveryDialogs, SaysWhatWasFoundAndWhatWouldBeDone)
 {
-    dialog_.setPicture(coldStart());
+    showPicture(dialog_, coldStart());
     EXPECT_TRUE(says("pg2 has the newest data"));
     EXPECT_TRUE(says("pg1"));
     EXPECT_TRUE(says("timeline 3, 0/5000148"));
     EXPECT_TRUE(says("Start Patroni on pg2: it has the newest data"));
     ASSERT_NE(button("Recover"), nullptr);
     EXPECT_TRUE(button("Recover")->isEnabled());
-    EXPECT_FALSE(dialog_.findChild<ui::TypeToConfirm *>()->isVisible());
+    EXPECT_FALSE(dialog_.findChild<QLineEdit *>("confirm")->isVisible());
 }
 
 TEST_F(RecoveryDialogs, WhatMayBeLostWantsTheClustersName)
 {
-    dialog_.setPicture(withoutPg3());
-    EXPECT_TRUE(says("You will lose any commits that exist only on pg3"));
-    auto *confirm = dialog_.findChild<ui::TypeToConfirm *>();
+    showPicture(dialog_, withoutPg3());
+    EXPECT_TRUE(says("Any commits that exist only on pg3"));
+    auto *confirm = dialog_.findChild<QLineEdit *>("confirm");
     ASSERT_TRUE(confirm->isVisible());
     ASSERT_NE(button("Recover"), nullptr);
     EXPECT_FALSE(button("Recover")->isEnabled());
-    EXPECT_TRUE(button("Cancel")->isDefault());
-    QTest::keyClicks(confirm->findChild<QLineEdit *>(), "prod");
+    QTest::keyClicks(confirm, "prod");
     EXPECT_TRUE(button("Recover")->isEnabled());
 }
 
@@ -104,7 +106,7 @@ TEST_F(RecoveryDialogs, WhatIsRefusedSaysWhy)
     picture.steps.clear();
     picture.verdict = RecoveryVerdict::Refused;
     picture.forecast.refused = Error{ErrorKind::Blocked, "two members have the newest data", "choose one", {}};
-    dialog_.setPicture(picture);
+    showPicture(dialog_, picture);
     EXPECT_TRUE(says("Two members have the newest data"));
     EXPECT_TRUE(says("Choose one"));
     EXPECT_FALSE(button("Recover")->isEnabled());
@@ -112,7 +114,7 @@ TEST_F(RecoveryDialogs, WhatIsRefusedSaysWhy)
 
 TEST_F(RecoveryDialogs, WhereNoHostAnswersItSaysSo)
 {
-    dialog_.look(); // this workspace reaches nobody
+    dialog_.replan(); // this workspace reaches nobody
     EXPECT_TRUE(waitUntil([&] { return says("Could not inspect any host"); }));
     EXPECT_FALSE(button("Recover")->isEnabled());
     EXPECT_TRUE(button("Check again")->isEnabled());
@@ -120,11 +122,12 @@ TEST_F(RecoveryDialogs, WhereNoHostAnswersItSaysSo)
 
 TEST_F(ReadOnlyRecovery, LooksAndRecoversNothing)
 {
-    dialog_.setPicture(coldStart());
+    showPicture(dialog_, coldStart());
     EXPECT_TRUE(says("Start Patroni on pg2"));
     EXPECT_FALSE(button("Recover")->isEnabled());
-    dialog_.setPicture(withoutPg3());
-    EXPECT_FALSE(dialog_.findChild<ui::TypeToConfirm *>()->isVisible());
+    showPicture(dialog_, withoutPg3());
+    dialog_.findChild<QLineEdit *>("confirm")->setText("prod");
+    EXPECT_FALSE(button("Recover")->isEnabled());
 }
 
 } // namespace

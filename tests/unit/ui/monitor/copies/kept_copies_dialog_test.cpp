@@ -2,7 +2,6 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
-#include "ui/widgets/forms/type_to_confirm.h"
 
 #include <gtest/gtest.h>
 
@@ -22,7 +21,8 @@ protected:
         KeptCopies list{{keptCopyAt("pg1", "/data1/data_prod.restored-x").value()}, {}, workspace_->monitor.facts()};
         list.copies.front().state = state;
         list.facts["pg1"].oldCopies << list.copies.front().path();
-        dialog_ = std::make_unique<ui::KeptCopiesDialog>(*workspace_, readOnly);
+        workspace_->setReadOnly(readOnly);
+        dialog_ = std::make_unique<ui::KeptCopiesDialog>(*workspace_);
         dialog_->setAttribute(Qt::WA_DeleteOnClose, false);
         dialog_->open();
         dialog_->setCopies(list);
@@ -48,8 +48,8 @@ TEST_F(KeptCopiesDialogs, RemovalAsksForTheClusterName)
 {
     show(KeptCopy::State::Closed);
     button("Remove…").click();
-    EXPECT_TRUE(says("You will lose the data in pg1:/data1/data_prod.restored-x"));
-    Q_EMIT dialog_->findChild<ui::TypeToConfirm *>()->confirmed();
+    EXPECT_TRUE(says("The data in pg1:/data1/data_prod.restored-x"));
+    button("Remove permanently").click();
     EXPECT_FALSE(workspace_->isBusy());
 }
 

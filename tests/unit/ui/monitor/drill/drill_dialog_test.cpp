@@ -4,7 +4,6 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/monitor_actions.h"
-#include "ui/widgets/forms/type_to_confirm.h"
 
 #include <QLineEdit>
 #include <QRadioButton>
@@ -27,9 +26,8 @@ TEST_F(Monitor, ADrillRequiresTheNameForItsTypeAndAHealthyCluster)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.show();
     const QPushButton *start = button(&dialog, "Start drill");
-    auto *field = dialog.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
+    auto *field = dialog.findChild<QLineEdit *>("confirm");
     ASSERT_NE(start, nullptr);
-    EXPECT_TRUE(button(&dialog, "Cancel")->isDefault());
     EXPECT_FALSE(start->isEnabled());
     QTest::keyClicks(field, "prod");
     EXPECT_TRUE(start->isEnabled());
@@ -49,12 +47,11 @@ TEST_F(Monitor, ADrillShowsARefusalUnderTheLock)
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.show();
     cluster.sample.pause();
-    QTest::keyClicks(dialog.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>(), "prod");
+    QTest::keyClicks(dialog.findChild<QLineEdit *>("confirm"), "prod");
     button(&dialog, "Start drill")->click();
-    EXPECT_NE(button(&dialog, "Stop drill"), nullptr);
-    ASSERT_TRUE(waitUntil([&] { return dialog.run().end().has_value(); }));
-    EXPECT_EQ(dialog.run().end().value().kind, ui::OperationEnd::Kind::Refused);
-    EXPECT_EQ(button(&dialog, "Stop drill"), nullptr);
+    const ui::Run &run = *cluster.workspace->operations.runs().at(0);
+    ASSERT_TRUE(waitUntil([&] { return run.end().has_value(); }));
+    EXPECT_EQ(run.end().value().error.value().kind, ErrorKind::Blocked);
 }
 
 } // namespace

@@ -1,30 +1,37 @@
-// The views that the dialogs share with Deploy: the preview, the per-host logs, the diagnosis of a failure, and the run log.
+// From the preview of an operation to its run in the Operations panel.
 
 #include "core/run/journal/journal.h"
+#include "core/run/journal/journal_folder.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/restore_test_dialog.h"
-#include "ui/monitor/operations/danger_head.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/monitor/operations/config_dialog.h"
 #include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/operations/operation_dialog.h"
 #include "ui/monitor/operations/plan_dialog.h"
 #include "ui/monitor/restore/restore_dialog.h"
+#include "ui/monitor/topology/topology_view.h"
 #include "ui/run/failure_card.h"
 #include "ui/run/host_log.h"
 #include "ui/run/log_area.h"
-#include "ui/widgets/forms/type_to_confirm.h"
-#include "ui/widgets/text.h"
+#include "ui/run/operations_panel.h"
+#include "ui/theme/fonts.h"
 #include "ui/wizard/review/item_view.h"
 
 #include <gtest/gtest.h>
 
 #include <QCheckBox>
+#include <QComboBox>
+#include <QFile>
 #include <QLabel>
 #include <QLineEdit>
+#include <QPlainTextEdit>
+#include <QProgressBar>
 #include <QPushButton>
+#include <QSignalSpy>
 #include <QTest>
-#include <QThread>
 #include <QTreeView>
 
 namespace howdah::test::run_views_test {
@@ -32,17 +39,27 @@ namespace {
 
 class RunViews : public testing::Test {
 protected:
+    RunViews()
+    {
+        page_.resize(1366, 620); // what a laptop's screen leaves
+        page_.show();
+    }
+    [[nodiscard]] const QWidget &front() const
+    {
+        return dialog_ && dialog_->isVisible() ? static_cast<const QWidget &>(*dialog_) : page_;
+    }
     template <typename Dialog, typename... Arguments> Dialog &open(Arguments... arguments)
     {
         auto *made = new Dialog(*cluster_.workspace, arguments...);
         dialog_.reset(made);
         made->setAttribute(Qt::WA_DeleteOnClose, false);
         made->open();
+        made->replan();
         return *made;
     }
     [[nodiscard]] QPushButton *button(const QString &text) const
     {
-        for (QPushButton *found : dialog_->findChildren<QPushButton *>()) {
+        for (QPushButton *found : front().findChildren<QPushButton *>()) {
             if (found->text().remove('&') == text && found->isVisible())
                 return found;
         }
@@ -62,11 +79,11 @@ protected:
     }
     [[nodiscard]] bool says(const QString &text) const
     {
-        return std::ranges::any_of(dialog_->findChildren<QLabel *>(), [&](const QLabel *label) {
+        return std::ranges::any_of(front().findChildren<QLabel *>(), [&](const QLabel *label) {
             return label->isVisible() && label->text().contains(text);
         });
     }
-    [[nodiscard]] ui::LogArea &logs() const { return *dialog_->findChild<ui::LogArea *>(); }
+    [[nodiscard]] ui::LogArea &logs() const { return *page_.findChild<ui::LogArea *>(); }
     [[nodiscard]] QString logOf(const QString &host) const
     {
         QString text;
@@ -104,6 +121,7 @@ protected:
     }
 
     ScriptedCluster cluster_;
+    ui::MonitorPage page_{*cluster_.workspace};
     std::unique_ptr<QDialog> dialog_;
 };
 
@@ -138,7 +156,7 @@ TEST_F(RunViews, ThePreviewOfARestoreTestStartsItsUnitOnAReplica)
 
 TEST_F(RunViews, ThePreviewOfARestoreHasTheUndoCommands)
 {
-    open<ui::RestoreDialog>(false).choose(ui::RestoreDialog::Choice::Cluster);
+    open<ui::RestoreDialog>().choose(ui::RestoreDialog::Choice::Cluster);
     const QStringList entries = preview();
     const QStringList stops = entries.filter("pg1: Stop Patroni");
     ASSERT_EQ(stops.size(), 1);
@@ -152,38 +170,28 @@ TEST_F(RunViews, AFailedBackupShowsItsLogsItsCauseAndItsRunLog)
     failTheBackup();
     open<ui::BackupDialog>();
     run("Back up");
-    EXPECT_TRUE(logs().isVisible());
+    EXPECT_FALSE(dialog_->isVisible());
     EXPECT_TRUE(logOf("pg1").contains("backup command begin"));
     EXPECT_EQ(logs().log("pg2"), nullptr) << "it has no step";
 
-    const auto *card = dialog_->findChild<ui::FailureCard *>();
+    const auto *card = page_.findChild<ui::FailureCard *>();
     ASSERT_TRUE(card->isVisible());
     EXPECT_EQ(card->failures().front().number, 2);
     EXPECT_TRUE(says("[082]"));
     EXPECT_EQ(button("Resume after the fix"), nullptr);
     EXPECT_EQ(button("Retry step 2"), nullptr);
 
-    EXPECT_NE(button("Open run log"), nullptr);
-    const auto labels = dialog_->findChildren<ui::ElidedLabel *>();
-    const auto path = std::ranges::find_if(labels, [](const auto *label) { return label->text().startsWith('/'); });
-    ASSERT_NE(path, labels.end());
-    EXPECT_FALSE(readJournal((*path)->text()).value_or(Journal()).events.empty());
-}
-
-TEST_F(RunViews, EnterInTheLogSearchKeepsTheDialogOpen)
-{
-    failTheBackup();
-    open<ui::BackupDialog>();
-    run("Back up");
-    button("Close")->setDefault(true);
-    QTest::keyClick(logs().findChild<QLineEdit *>(), Qt::Key_Return);
-    EXPECT_TRUE(dialog_->isVisible());
+    press("Show in log");
+    EXPECT_TRUE(logs().isVisible());
+    EXPECT_TRUE(button("Open run log")->isEnabled());
+    EXPECT_FALSE(
+        readJournal(page_.operations().view()->run()->end().value().runLog).value_or(Journal()).events.empty());
 }
 
 TEST_F(RunViews, ARestoreThatWasPlannedFromTheMonitorRunsAndNamesTheStepThatFailed)
 {
     cluster_.host("pg1").expect({.contains = "pg_switch_wal", .err = "FATAL: no archive\n", .status = 1});
-    open<ui::RestoreDialog>(false).look();
+    open<ui::RestoreDialog>();
     run("Restore");
     EXPECT_TRUE(says("FATAL: no archive"));
     EXPECT_TRUE(logOf("pg1").contains("FATAL: no archive"));
@@ -201,31 +209,17 @@ TEST_F(RunViews, StopCancelsARestore)
         return matches;
     };
     cluster_.host("pg1").expect({.matches = archives, .delay = std::chrono::seconds(100)});
-    open<ui::RestoreDialog>(false).look();
+    open<ui::RestoreDialog>();
     EXPECT_EQ(button("Stop"), nullptr);
     press("Restore");
     ASSERT_TRUE(waitUntil([&] { return isArchiving->load(); }));
+    press("Stop…");
     run("Stop");
-    EXPECT_EQ(button("Stopping…"), nullptr);
-    EXPECT_NE(button("Check again"), nullptr);
+    EXPECT_EQ(button("Stop…"), nullptr);
     EXPECT_FALSE(logOf("pg1").contains("pgbackrest"));
 }
 
-TEST_F(RunViews, TheResultAndTheClockShowTheSameTime)
-{
-    cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
-    const ui::OperationRun &reload = open<ui::OperationDialog>(Reload{"pg2"}, "Reload").run();
-    press("Reload");
-    QThread::msleep(300); // a busy window receives the result later than the workflow reports it
-    ASSERT_TRUE(waitUntil([&] { return reload.end().has_value(); }));
-    settle();
-    const QString time = ui::durationText(reload.elapsed());
-    EXPECT_TRUE(says("Done after " + time));
-    EXPECT_TRUE(std::ranges::any_of(dialog_->findChildren<QLabel *>(),
-                                    [&](const QLabel *label) { return label->text() == time; }));
-}
-
-TEST_F(RunViews, TheNoLeaderBannerGoesWhenTheFailoverStarts)
+TEST_F(RunViews, AFailoverFollowsTheLeaderUntilItStarts)
 {
     const std::vector<HostSample> healthy = cluster_.sample.samples();
     LiveSample leaderless = cluster_.sample;
@@ -242,25 +236,95 @@ TEST_F(RunViews, TheNoLeaderBannerGoesWhenTheFailoverStarts)
         if (box->text().contains("shut down or isolated"))
             box->click();
     }
-    dialog_->findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>()->setText("prod");
+    dialog_->findChild<QLineEdit *>("confirm")->setText("prod");
     run("Fail over to pg2"); // refused, because the hosts report a leader
-    ASSERT_TRUE(qobject_cast<ui::OperationDialog *>(dialog_.get())->run().end().has_value());
-    EXPECT_FALSE(dialog_->findChild<ui::DangerHead *>()->isVisible());
+    EXPECT_EQ(page_.operations().view()->run()->end().value().error.value().code, "leader-healthy");
 }
 
-TEST_F(RunViews, AShortOperationKeepsItsLogsFolded)
+TEST_F(RunViews, ARunOutlivesItsDialogAndThePanel)
 {
     cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
-    const int width = open<ui::OperationDialog>(Reload{"pg2"}, "Reload").width();
-    run("Reload");
-    EXPECT_TRUE(says("Done after"));
-    EXPECT_FALSE(logs().isVisible());
-    EXPECT_EQ(dialog_->width(), width);
+    open<ui::OperationDialog>(Reload{"pg2"}, "Reload");
+    press("Reload");
+    dialog_.reset();
+    page_.operations().hide();
+    ASSERT_TRUE(waitUntil([&] { return !cluster_.workspace->isBusy(); }));
+    page_.operations().open();
+    EXPECT_TRUE(page_.operations().view()->run()->end().value().hasSucceeded());
+    EXPECT_TRUE(logOf("pg2").contains("POST /reload"));
+}
+
+TEST_F(RunViews, OnALaptopTheTopologyStaysVisibleAndALogHasTwelveLines)
+{
+    failTheBackup();
+    open<ui::BackupDialog>();
+    run("Back up");
+    const auto *graph = page_.findChild<ui::TopologyView *>();
+    EXPECT_TRUE(graph->isVisible());
+    EXPECT_GE(graph->height(), 180);
     press("Show logs");
     settle();
-    EXPECT_TRUE(logs().isVisible());
-    EXPECT_GE(logs().width(), logs().minimumSizeHint().width());
-    EXPECT_TRUE(logOf("pg2").contains("POST /reload"));
+    EXPECT_GE(logs().log("pg1")->view()->viewport()->height(), 12 * QFontMetrics(ui::codeFont()).height());
+    EXPECT_EQ(page_.height(), 620);
+}
+
+TEST_F(RunViews, ARunOfAnEarlierSessionIsReadFromItsRunLog)
+{
+    const QString path =
+        newJournalPath(journalFolder(), "prod", QDateTime::currentDateTimeUtc().addYears(1), "switchover");
+    {
+        JournalWriter log = JournalWriter::open(path).value();
+        log.write({1000, RunStarted{3, 1}});
+        log.write({1001, StepStarted{"gone/ask", "gone", "Ask Patroni"}});
+        log.write({1002, StepLog{"gone/ask", "gone", LogLevel::Output, "the last words"}});
+    }
+    page_.operations().open();
+    const bool isShown = waitUntil([&] {
+        page_.operations().findChild<QComboBox *>()->setCurrentIndex(0);
+        return logs().log("gone") != nullptr;
+    });
+    QFile::remove(path);
+    ASSERT_TRUE(isShown);
+    EXPECT_TRUE(logOf("gone").contains("the last words"));
+    EXPECT_TRUE(says("0 of 3"));
+    EXPECT_FALSE(page_.operations().view()->run()->end().value().hasSucceeded());
+    EXPECT_EQ(button("Stop…"), nullptr);
+}
+
+TEST_F(RunViews, TheProgressBarFollowsATransfer)
+{
+    ui::Run restore;
+    restore.replay(std::make_shared<ui::ComparedPlan>(), {}, {});
+    ui::RunView view(*cluster_.workspace);
+    view.setRun(&restore);
+    const auto report = [&](const std::optional<TransferProgress> &progress) {
+        Q_EMIT restore.events({{0, StepLog{"restore", "pg1", LogLevel::Wait, "text", progress}}});
+    };
+    const auto *bar = view.findChild<QProgressBar *>(QString(), Qt::FindDirectChildrenOnly);
+    report(TransferProgress{qint64{5} << 30, qint64{20} << 30});
+    EXPECT_FALSE(bar->isHidden());
+    EXPECT_EQ(bar->value(), 25);
+    report(std::nullopt);
+    EXPECT_TRUE(bar->isHidden());
+}
+
+TEST_F(RunViews, AConfigurationChangeIsSavedInTheProjectAfterItsDialogIsGone)
+{
+    cluster_.host("pg1").expect({.contains = "8008", .answer = [this](const Command &) {
+                                     for (const char *member : {"pg1", "pg2", "pg3"})
+                                         cluster_.sample.host(member).patroniConfig->insert("ttl", 45);
+                                     return CommandOutput{0, "HTTP/1.0 200 OK\r\n\r\n{}", {}};
+                                 }});
+    const QSignalSpy saves(cluster_.workspace.get(), &ui::Workspace::saveRequested);
+    for (QPlainTextEdit *text : open<ui::ConfigDialog>().findChildren<QPlainTextEdit *>()) {
+        if (!text->isReadOnly())
+            text->setPlainText(text->toPlainText().replace("ttl: 30", "ttl: 45"));
+    }
+    press("Apply");
+    dialog_.reset();
+    ASSERT_TRUE(waitUntil([&] { return !cluster_.workspace->isBusy(); }));
+    EXPECT_EQ(cluster_.workspace->document.project().patroni.ttl, 45);
+    EXPECT_EQ(saves.size(), 1);
 }
 
 } // namespace

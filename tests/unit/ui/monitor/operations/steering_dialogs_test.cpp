@@ -17,7 +17,7 @@
 #include "ui/monitor/operations/service_dialog.h"
 #include "ui/monitor/operations/switchover_dialog.h"
 #include "ui/monitor/operations/when_field.h"
-#include "ui/widgets/forms/type_to_confirm.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/viewers/code_view.h"
 
 #include <QCheckBox>
@@ -101,8 +101,7 @@ TEST_F(Monitor, AFailoverWantsATickAndTheNameTyped)
     dialog.show();
     QPushButton *action = button(&dialog, "Fail over to pg3");
     ASSERT_NE(action, nullptr);
-    EXPECT_TRUE(button(&dialog, "Cancel")->isDefault());
-    auto *field = dialog.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
+    auto *field = dialog.findChild<QLineEdit *>("confirm");
     EXPECT_TRUE(field->text().isEmpty());
     QTest::keyClicks(field, "prod");
     EXPECT_FALSE(action->isEnabled());
@@ -154,12 +153,15 @@ TEST_F(Monitor, AChangeOfTheConfigurationIsSeenBeforeItIsSent)
 
 TEST_F(Monitor, WhatWillHappenIsNotClipped)
 {
+    sample_.giveRoom();
     show();
     for (const Operation &operation : {Operation{Restart{"pg3"}}, Operation{Reinitialize{"pg3"}}, Operation{Pause{}}}) {
         ui::OperationDialog dialog(*workspace_, operation, "Do it");
         dialog.setAttribute(Qt::WA_DeleteOnClose, false);
         dialog.show();
         ASSERT_TRUE(QTest::qWaitForWindowExposed(&dialog));
+        dialog.findChild<ui::Fold *>()->setChecked(true);
+        settle();
         const auto *effects = dialog.findChild<ui::EffectList *>();
         ASSERT_NE(effects, nullptr);
         for (const QLabel *label : effects->findChildren<QLabel *>()) {
@@ -168,16 +170,6 @@ TEST_F(Monitor, WhatWillHappenIsNotClipped)
             EXPECT_GT(label->width(), dialog.width() * 3 / 4); // nothing stands beside it
         }
     }
-}
-
-TEST_F(Monitor, ReinitializeHasCancelAsDefault)
-{
-    show();
-    ui::OperationDialog dialog(*workspace_, Reinitialize{"pg3"}, "Reinitialize");
-    dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-    dialog.show();
-    EXPECT_TRUE(button(&dialog, "Cancel")->isDefault());
-    EXPECT_FALSE(button(&dialog, "Reinitialize")->isDefault());
 }
 
 TEST_F(Monitor, ACopyOverTheOldDataWantsTheNameOfTheMemberTyped)
@@ -193,7 +185,7 @@ TEST_F(Monitor, ACopyOverTheOldDataWantsTheNameOfTheMemberTyped)
     dialog.findChild<QComboBox *>()->setCurrentIndex(1);
     action = button(&dialog, "Reinitialize");
     EXPECT_FALSE(action->isEnabled());
-    auto *field = dialog.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
+    auto *field = dialog.findChild<QLineEdit *>("confirm");
     QTest::keyClicks(field, sample_.project.cluster);
     EXPECT_FALSE(action->isEnabled()) << "that is the cluster's name";
     field->clear();
@@ -238,7 +230,7 @@ TEST_F(Monitor, ARestartThatStopsTheReplicasNeedsAnExplicitChoice)
     EXPECT_TRUE(button(&dialog, "Restart")->isEnabled());
     dialog.findChild<QComboBox *>()->setCurrentIndex(0);
     EXPECT_FALSE(button(&dialog, "Restart")->isEnabled());
-    dialog.findChildren<QCheckBox *>().last()->click();
+    dialog.findChildren<QCheckBox *>(Qt::FindDirectChildrenOnly).first()->click();
     EXPECT_TRUE(button(&dialog, "Restart")->isEnabled());
 }
 
@@ -285,34 +277,22 @@ TEST_F(Monitor, VerdictsOnCandidatesAreReadWhole)
     }
 }
 
-TEST_F(Monitor, CancelHasTheFocusWhereClientsAreInterrupted)
-{
-    show();
-    const auto focused = [](auto dialog) {
-        dialog.setAttribute(Qt::WA_DeleteOnClose, false);
-        dialog.open();
-        return dialog.focusWidget() == buttonOf(dialog, "Cancel");
-    };
-    EXPECT_TRUE(focused(ui::SwitchoverDialog(*workspace_)));
-    EXPECT_TRUE(focused(ui::RestartDialog(*workspace_, "pg1")));
-    EXPECT_TRUE(focused(ui::ReinitializeDialog(*workspace_, "pg3")));
-}
-
 TEST_F(Monitor, EnterInTheFieldOfTheNamePressesNothing)
 {
     show();
     ui::ReinitializeDialog dialog(*workspace_, "pg3");
     dialog.setAttribute(Qt::WA_DeleteOnClose, false);
     dialog.open();
-    auto *field = dialog.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
+    dialog.findChild<QComboBox *>()->setCurrentIndex(1);
+    auto *field = dialog.findChild<QLineEdit *>("confirm");
     field->setFocus();
     QTest::keyClicks(field, "pg");
     QTest::keyClick(field, Qt::Key_Return);
-    EXPECT_TRUE(dialog.isVisible()) << "Cancel is the default, and was not meant";
+    EXPECT_TRUE(dialog.isVisible());
     QTest::keyClicks(field, "3");
     QTest::keyClick(field, Qt::Key_Return);
     EXPECT_TRUE(dialog.isVisible());
-    EXPECT_FALSE(dialog.run().isRunning());
+    EXPECT_FALSE(workspace_->isBusy());
 }
 
 TEST_F(Monitor, FilesOfAHostAreShownByName)

@@ -3,11 +3,11 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/moment_field.h"
-#include "ui/monitor/operations/operation_progress.h"
+#include "ui/monitor/operations/impact_box.h"
 #include "ui/monitor/restore/restore_timeline.h"
 #include "ui/monitor/restore/target_field.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/forms/type_to_confirm.h"
+#include "ui/widgets/forms/fold.h"
 
 #include <gtest/gtest.h>
 
@@ -17,7 +17,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QLineEdit>
-#include <QProgressBar>
 #include <QPushButton>
 
 #include <algorithm>
@@ -31,10 +30,11 @@ protected:
     {
         sample_.giveRoom();
         workspace_->monitor.replay(sample_.project, sample_.samples());
-        dialog_ = std::make_unique<ui::RestoreDialog>(*workspace_, false);
+        dialog_ = std::make_unique<ui::RestoreDialog>(*workspace_);
+        dialog_->findChild<ui::Fold *>()->setChecked(true);
         dialog_->setAttribute(Qt::WA_DeleteOnClose, false);
         dialog_->open();
-        dialog_->look();
+        dialog_->replan();
     }
     [[nodiscard]] bool says(const QString &text) const
     {
@@ -63,7 +63,7 @@ TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
     EXPECT_TRUE(says("and verify the result"));
     EXPECT_FALSE(says("Stop Patroni"));
     EXPECT_TRUE(canBegin());
-    EXPECT_FALSE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
+    EXPECT_FALSE(dialog_->findChild<QLineEdit *>("confirm")->isVisible());
 }
 
 TEST_F(RestoreDialogs, ATableNeedsANewNameButNoConfirmation)
@@ -98,8 +98,8 @@ TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
 {
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);
     EXPECT_TRUE(says("Stop Patroni"));
-    EXPECT_TRUE(says("all changes made to"));
-    EXPECT_TRUE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
+    EXPECT_TRUE(says("All changes made to"));
+    EXPECT_TRUE(dialog_->findChild<QLineEdit *>("confirm")->isVisible());
     EXPECT_FALSE(canBegin());
 }
 
@@ -117,14 +117,14 @@ TEST_F(RestoreDialogs, InPlaceIsOfferedIfACopyDoesNotFit)
     for (const char *member : {"pg1", "pg2", "pg3"})
         sample_.host(member).mounts[1].available = qint64{10} << 30;
     workspace_->monitor.replay(sample_.project, sample_.samples());
-    dialog_->look();
+    dialog_->replan();
     auto *inPlace = dialog_->findChild<QCheckBox *>("inPlace");
     EXPECT_FALSE(inPlace->isVisible());
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);
     ASSERT_TRUE(inPlace->isVisible());
     inPlace->click();
     EXPECT_TRUE(inPlace->isVisible());
-    EXPECT_TRUE(dialog_->findChild<ui::TypeToConfirm *>()->isVisible());
+    EXPECT_TRUE(dialog_->findChild<QLineEdit *>("confirm")->isVisible());
 }
 
 TEST_F(RestoreDialogs, AMomentWithoutABackupIsRefused)
@@ -165,10 +165,9 @@ TEST_F(RestoreDialogs, TheMomentThatWasTriedComesBackToTheMillisecond)
 
 TEST_F(RestoreDialogs, OnlyARestoreOfTheClusterHasTheRedBanner)
 {
-    EXPECT_FALSE(says("The cluster loses all changes"));
+    EXPECT_FALSE(dialog_->findChild<ui::ImpactBox *>()->isRed());
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);
-    EXPECT_TRUE(says("The cluster loses all changes"));
-    EXPECT_TRUE(says("Data lost"));
+    EXPECT_TRUE(dialog_->findChild<ui::ImpactBox *>()->isRed());
     EXPECT_TRUE(says("Space needed"));
     EXPECT_FALSE(dialog_->findChild<QCheckBox *>("inPlace")->isVisible());
 }
@@ -215,23 +214,6 @@ TEST_F(RestoreDialogs, TheCalendarSetsTheDay)
     field->findChild<QPushButton *>()->click();
     field->findChild<QCalendarWidget *>()->setSelectedDate(yesterday);
     EXPECT_EQ(field->time().toLocalTime().date(), yesterday);
-}
-
-TEST_F(RestoreDialogs, TheProgressBarFollowsTheTransfer)
-{
-    ui::OperationRun run(*workspace_);
-    ui::OperationProgress view(run);
-    const auto report = [&](const std::optional<TransferProgress> &progress) {
-        RunEvent event;
-        event.what = StepLog{"restore", "pg1", LogLevel::Wait, "text", progress};
-        Q_EMIT run.eventsArrived({event});
-    };
-    const auto *bar = view.findChild<QProgressBar *>(QString(), Qt::FindDirectChildrenOnly);
-    report(TransferProgress{qint64{5} << 30, qint64{20} << 30});
-    EXPECT_FALSE(bar->isHidden());
-    EXPECT_EQ(bar->value(), 25);
-    report(std::nullopt);
-    EXPECT_TRUE(bar->isHidden());
 }
 
 } // namespace

@@ -5,9 +5,9 @@
 #include "tests/unit/ui/monitor/scripted_cluster.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 #include "ui/monitor/monitor_actions.h"
-#include "ui/widgets/forms/type_to_confirm.h"
 
 #include <QLineEdit>
+#include <QRadioButton>
 
 namespace howdah::test {
 namespace {
@@ -20,14 +20,14 @@ protected:
         dialog_.show();
     }
 
-    void offer(const UpgradeOrder &wanted)
+    using Stage = ui::UpgradeDialog::Stage;
+
+    void offer(Stage stage, const UpgradeOrder &wanted)
     {
-        dialog_.offer(std::make_shared<UpgradeWorkflow>(wanted), prepared(wanted));
+        dialog_.setStage(stage);
+        dialog_.setPlan(ui::ComparedPlan{prepared(wanted), std::make_shared<UpgradeWorkflow>(wanted)});
     }
-    [[nodiscard]] QLineEdit *nameField() const
-    {
-        return dialog_.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
-    }
+    [[nodiscard]] QLineEdit *nameField() const { return dialog_.findChild<QLineEdit *>("confirm"); }
 
     ScriptedCluster cluster_;
     ui::UpgradeDialog dialog_{*cluster_.workspace};
@@ -43,22 +43,24 @@ TEST_F(Monitor, AnUpgradeIsNotOfferedInReadOnlyMode)
 
 TEST_F(MajorUpgrade, TheRehearsalFollowsACheckWithoutBlockers)
 {
-    EXPECT_FALSE(button(&dialog_, "Rehearse")->isEnabled());
-    dialog_.showReport(UpgradeReport{17, 18, {{"column-type", "public.audit.call", "reg*", "app"}}});
-    EXPECT_FALSE(button(&dialog_, "Rehearse")->isEnabled());
-    EXPECT_FALSE(nameField()->isVisible());
-    dialog_.showReport(UpgradeReport{17, 18, {{"lost-slot", "cdc", {}, "app"}}});
-    EXPECT_TRUE(button(&dialog_, "Rehearse")->isEnabled());
+    const QRadioButton *rehearsal = dialog_.findChildren<QRadioButton *>().at(1);
+    EXPECT_FALSE(rehearsal->isEnabled());
+    dialog_.setReport(UpgradeReport{17, 18, {{"column-type", "public.audit.call", "reg*", "app"}}});
+    EXPECT_FALSE(rehearsal->isEnabled());
+    EXPECT_EQ(dialog_.stage(), Stage::Check);
+    dialog_.setReport(UpgradeReport{17, 18, {{"lost-slot", "cdc", {}, "app"}}});
+    EXPECT_TRUE(rehearsal->isEnabled());
+    EXPECT_EQ(dialog_.stage(), Stage::Rehearsal);
 }
 
 TEST_F(MajorUpgrade, TheNameConfirmsOnlyThePlanThatIsShown)
 {
-    offer(checkedOrder());
+    offer(Stage::Upgrade, checkedOrder());
     EXPECT_FALSE(button(&dialog_, "Upgrade")->isEnabled());
     QTest::keyClicks(nameField(), "demo");
     EXPECT_TRUE(button(&dialog_, "Upgrade")->isEnabled());
     keepOldData({"pg1"});
-    offer({});
+    offer(Stage::Rollback, {});
     EXPECT_EQ(button(&dialog_, "Check"), nullptr);
     EXPECT_FALSE(button(&dialog_, "Roll back")->isEnabled());
 }
@@ -66,18 +68,17 @@ TEST_F(MajorUpgrade, TheNameConfirmsOnlyThePlanThatIsShown)
 TEST_F(MajorUpgrade, AnInterruptedRunContinuesWithoutTheName)
 {
     interrupt(newUpgrade(snapshot(), 18, stamp).value().in(UpgradeState::Phase::Committed));
-    offer({18});
+    offer(Stage::Continue, {18});
     EXPECT_FALSE(nameField()->isVisible());
     EXPECT_NE(button(&dialog_, "Continue"), nullptr);
 }
 
 TEST_F(MajorUpgrade, ARefusedCheckRunsNothing)
 {
-    button(&dialog_, "Check")->click();
-    EXPECT_FALSE(button(&dialog_, "Check")->isEnabled());
+    dialog_.replan();
     ASSERT_TRUE(waitUntil([&] { return !dialog_.isPlanning(); }));
-    EXPECT_FALSE(dialog_.run().isRunning());
-    EXPECT_TRUE(button(&dialog_, "Check")->isEnabled());
+    EXPECT_FALSE(button(&dialog_, "Check")->isEnabled());
+    EXPECT_TRUE(button(&dialog_, "Check again")->isEnabled());
 }
 
 } // namespace

@@ -4,10 +4,10 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "ui/document/files/recent_projects.h"
+#include "ui/monitor/maintenance/secrets_dialogs.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
 #include "ui/window/main_window.h"
-#include "ui/wizard/review/dialogs/secrets_dialogs.h"
 
 #include <gtest/gtest.h>
 
@@ -107,7 +107,7 @@ TEST(DeployFlow, ARotationThatNeverStartedResumesInItsDialog)
     flow.open(ui::Maintenance::RotatePasswords);
     const QPointer<ui::PasswordsDialog> dialog = window.findChild<ui::PasswordsDialog *>();
     ASSERT_TRUE(dialog);
-    Q_EMIT dialog->agreed(compared());
+    Q_EMIT dialog->agreed(compared(), {});
     delete dialog;
     ASSERT_TRUE(waitUntil([&] { return workspace->deployment.end().has_value(); })) << "no host answers here";
     flow.resume();

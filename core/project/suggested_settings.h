@@ -1,0 +1,12 @@
+#pragma once
+
+#include "core/project/availability/failover_preset.h"
+
+namespace howdah {
+
+/// What the wizard and `howdahctl new` propose. It is written into the new project, because the defaults of the file format never change.
+[[nodiscard]] Project projectWithSuggestedSettings(FailoverPreset preset = presetOfNewProjects);
+/// Its PostgreSQL parameters, which record slow statements.
+[[nodiscard]] QMap<QString, QString> suggestedParameters();
+
+} // namespace howdah

@@ -1,0 +1,178 @@
+// What connects the parts of a window on a running cluster: runs, hints, changes that are not deployed, and the switcher.
+
+#include "core/project/file/project_file.h"
+#include "core/record/shared_project.h"
+#include "tests/support/ui/scene.h"
+#include "tests/unit/ui/monitor/live_sample.h"
+#include "tests/unit/ui/window/main_window_fixture.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/monitor/operations/operation_run.h"
+#include "ui/monitor/operations/reinitialize_dialog.h"
+#include "ui/run/operations_panel.h"
+#include "ui/start/start_page.h"
+#include "ui/window/changes_bar.h"
+#include "ui/window/mode_bar.h"
+#include "ui/window/notice_area.h"
+#include "ui/wizard/postgres/parameters_card.h"
+#include "ui/wizard/review/review_page.h"
+
+#include <QMessageBox>
+#include <QPushButton>
+#include <QSignalSpy>
+#include <QTabBar>
+#include <QToolButton>
+#include <QUndoStack>
+
+#include <future>
+
+namespace howdah::test::daily_work_test {
+namespace {
+
+/// Ignores a request to stop until it is released, as an upgrade does while the database is down.
+class Uninterruptible final : public Workflow {
+public:
+    [[nodiscard]] WorkflowInfo info(const Project &) const override
+    {
+        return {"upgrade", {}, WorkflowInfo::Locks::None};
+    }
+    [[nodiscard]] Result<Survey> survey(ClusterSession &, const std::stop_token &) const override { return Survey(); }
+    [[nodiscard]] Plan plan(const Snapshot &) const override { return {}; }
+    [[nodiscard]] Outcome verify(const Prepared &, const RunReport &, ClusterSession &,
+                                 const std::stop_token &) override
+    {
+        release.get_future().wait_for(std::chrono::minutes(1));
+        return {};
+    }
+
+    std::promise<void> release;
+};
+
+class DailyWork : public MainWindowFixture {
+protected:
+    DailyWork()
+    {
+        window_.openProject(saved(sampleProject()));
+        workspace().setServed(true);
+        window_.showMonitor();
+        LiveSample sample(sampleProject());
+        sample.giveRoom();
+        sample.showIn(workspace());
+    }
+    [[nodiscard]] ui::Workspace &workspace() { return window_.workspace(); }
+    [[nodiscard]] QString saved(const Project &project)
+    {
+        QString path = folder_.filePath(project.cluster + ".howdah");
+        EXPECT_TRUE(saveProject(project, path));
+        recent_.add(ui::describeProject(project, path));
+        return path;
+    }
+    [[nodiscard]] QString otherProject()
+    {
+        Project other = sampleProject();
+        other.id = newProject().id;
+        other.cluster = "other";
+        return saved(other);
+    }
+    [[nodiscard]] std::shared_ptr<Uninterruptible> startRun()
+    {
+        auto workflow = std::make_shared<Uninterruptible>();
+        ui::ComparedPlan plan = ui::planFromMonitor(workspace(), workflow);
+        plan.forecast.title = "Upgrade prod";
+        ui::OperationRun::launch(workspace(), plan);
+        return workflow;
+    }
+};
+
+TEST_F(DailyWork, TheStatusBarLeadsToARunningOperation)
+{
+    const auto run = startRun();
+    window_.goTo(ui::Step::Hosts);
+    auto *work = window_.findChild<QToolButton *>("work");
+    EXPECT_TRUE(work->text().contains("Upgrade prod"));
+    work->click();
+    EXPECT_TRUE(window_.findChild<ui::OperationsPanel *>()->isVisible());
+    run->release.set_value();
+    EXPECT_TRUE(waitUntil([&] { return work->isHidden(); }));
+}
+
+TEST_F(DailyWork, AWindowStaysOpenUntilItsRunHasStopped)
+{
+    const auto run = startRun();
+    window_.close();
+    const auto *question = window_.findChild<QMessageBox *>();
+    ASSERT_NE(question, nullptr);
+    EXPECT_EQ(question->buttonRole(question->defaultButton()), QMessageBox::RejectRole);
+    for (QAbstractButton *button : question->buttons()) {
+        if (question->buttonRole(button) == QMessageBox::DestructiveRole)
+            button->click();
+    }
+    settle();
+    EXPECT_TRUE(workspace().operations.runs().back()->isStopping());
+    EXPECT_TRUE(window_.isVisible());
+    run->release.set_value();
+    EXPECT_TRUE(waitUntil([&] { return !window_.isVisible(); }));
+}
+
+TEST_F(DailyWork, TheButtonOfAHintOpensItsTaskForItsHost)
+{
+    const QWidget *card = window_.findChild<ui::NoticeArea *>()->showError(
+        {ErrorKind::Blocked, "diverged", "run howdahctl reinit PROJECT pg3", {}});
+    card->findChild<QPushButton *>()->click();
+    ASSERT_TRUE(waitUntil([&] { return window_.findChild<ui::ReinitializeDialog *>() != nullptr; }));
+    EXPECT_EQ(window_.findChild<ui::MonitorPage *>()->selected(), "pg3");
+}
+
+TEST_F(DailyWork, AChangedParameterIsInTheBarUntilItIsUndone)
+{
+    auto *bar = window_.findChild<ui::ChangesBar *>();
+    bar->setRecord(ClusterRecord{sharedProject(sampleProject()), {}, {}, {}});
+    EXPECT_FALSE(bar->isVisible());
+    action("Parameters")->trigger();
+    EXPECT_TRUE(window_.findChild<ui::ParametersCard *>()->isVisible());
+    workspace().document.edit("Set", {},
+                              [](Project &project) { project.postgres.parameters.insert("work_mem", "1GB"); });
+    EXPECT_TRUE(bar->isVisible());
+    bar->findChild<QPushButton *>()->click();
+    EXPECT_TRUE(window_.findChild<ui::ReviewPage *>()->isVisible());
+    EXPECT_FALSE(bar->isVisible());
+    window_.goTo(ui::Step::Hosts);
+    EXPECT_TRUE(bar->isVisible());
+    workspace().document.undoStack()->undo();
+    EXPECT_FALSE(bar->isVisible());
+}
+
+TEST_F(DailyWork, TheSwitcherReplacesTheProjectOfTheWindow)
+{
+    const QString other = otherProject();
+    const auto *bar = window_.findChild<ui::ModeBar *>();
+    settle();
+    const int tabsAt = bar->findChild<QTabBar *>()->x();
+    Q_EMIT bar->switcher()->aboutToShow();
+    bar->switcher()->actions().first()->trigger();
+    ASSERT_TRUE(waitUntil([&] { return workspace().document.path() == other; }));
+    settle();
+    EXPECT_TRUE(workspace().monitor.facts().isEmpty());
+    EXPECT_EQ(bar->findChild<QTabBar *>()->x(), tabsAt);
+}
+
+TEST_F(DailyWork, ARunKeepsItsWindowWhenTheUserSwitches)
+{
+    const auto run = startRun();
+    const QSignalSpy wanted(&window_, &ui::MainWindow::windowWanted);
+    window_.switchTo(otherProject());
+    EXPECT_EQ(wanted.size(), 1);
+    EXPECT_EQ(workspace().document.project().cluster, "prod");
+    run->release.set_value();
+}
+
+TEST_F(DailyWork, TheTableOfAllClustersIsAPageOfTheSameWindow)
+{
+    action("All clusters")->trigger();
+    EXPECT_TRUE(window_.findChild<ui::StartPage *>()->isVisible());
+    EXPECT_TRUE(window_.hasProject());
+    action("Monitor")->trigger();
+    EXPECT_TRUE(window_.findChild<ui::MonitorPage *>()->isVisible());
+}
+
+} // namespace
+} // namespace howdah::test::daily_work_test

@@ -1,0 +1,49 @@
+#pragma once
+
+#include "core/run/journal/journal_folder.h"
+#include "ui/run/run_view.h"
+
+#include <QFrame>
+
+class QComboBox;
+
+namespace howdah::ui {
+
+/// The running and past runs of a cluster: those of this window, and those that have a run log on this computer. Hidden until it is opened.
+class OperationsPanel final : public QFrame {
+    Q_OBJECT
+
+public:
+    explicit OperationsPanel(Workspace &workspace, QWidget *parent = nullptr);
+
+    /// Null = the newest that is running, otherwise the newest.
+    void open(Run *run = nullptr);
+    [[nodiscard]] bool showsLogs() const;
+    [[nodiscard]] RunView *view() const { return view_; }
+
+Q_SIGNALS:
+    void shapeChanged(); ///< it, or its logs, were opened or closed
+
+private:
+    struct Entry {
+        QPointer<Run> run; ///< null for a run log
+        RunLogFile file;
+    };
+
+    void fill();
+    void showChosen();
+
+    Workspace &workspace_;
+    std::vector<Entry> entries_; ///< newest first
+    std::vector<RunLogFile> files_;
+    QString loaded_; ///< the run log in past_
+    Run past_;
+    QComboBox *choice_;
+    RunView *view_;
+    QPushButton *logs_;
+    QPushButton *runLog_;
+    Background listing_;
+    Background reading_; // last: the threads end first
+};
+
+} // namespace howdah::ui

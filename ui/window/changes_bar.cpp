@@ -1,0 +1,81 @@
+#include "ui/window/changes_bar.h"
+
+#include "core/run/survey/deployed_project.h"
+#include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/inline_question.h"
+
+#include <QPushButton>
+#include <QVBoxLayout>
+
+namespace howdah::ui {
+
+ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
+    : QWidget(parent), workspace_(workspace), card_(new InlineQuestion(Tone::Accent))
+{
+    card_->setButtonsInRow();
+    connect(card_->addButton(tr("Review changes")), &QPushButton::clicked, this, &ChangesBar::reviewRequested);
+    auto *layout = new QVBoxLayout(this);
+    layout->setContentsMargins(0, 0, 0, 0);
+    layout->addWidget(card_);
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, &ChangesBar::followMonitor);
+    connect(&workspace.document, &ProjectDocument::changed, this, &ChangesBar::refresh);
+    connect(&workspace.deployment, &Run::started, this, &ChangesBar::refresh);
+    const auto forget = [this] {
+        read_ = {};
+        setRecord(std::nullopt);
+    };
+    connect(&workspace.deployment, &Run::finished, this, forget);
+    connect(&workspace, &Workspace::wasReset, this, forget);
+    hide();
+}
+
+/// Polls report only the time of the last deployment. The record is read when that changes.
+void ChangesBar::followMonitor()
+{
+    const ClusterMonitor &monitor = workspace_.monitor;
+    const Host *leader = monitor.project().findHost(monitor.status().leader);
+    if (leader == nullptr || reading_.isRunning() || !monitor.isWatching())
+        return;
+    const QDateTime deployed =
+        monitor.facts().value(leader->name).operations.deployment.value_or(DeploymentFact()).when;
+    if (!deployed.isValid() || std::exchange(read_, deployed) == deployed)
+        return;
+    reading_.start([member = addressOf(monitor.project(), *leader, workspace_.access().knownHostsFile),
+                    cluster = monitor.project().cluster, factory = workspace_.access().connect](
+                       const std::stop_token &stop) { return readRecordFrom(member, cluster, factory, stop); },
+                   [this, deployed](const Result<ClusterRecord> &record) {
+                       if (read_ == deployed) // Review reports a record that cannot be read
+                           setRecord(record ? std::optional(*record) : std::nullopt);
+                   });
+}
+
+void ChangesBar::setRecord(std::optional<ClusterRecord> record)
+{
+    record_ = std::move(record);
+    refresh();
+}
+
+void ChangesBar::setWanted(bool isWanted)
+{
+    isWanted_ = isWanted;
+    refresh();
+}
+
+void ChangesBar::refresh()
+{
+    constexpr qsizetype named = 3;
+    const bool isShown = isWanted_ && !workspace_.deployment.isRunning();
+    const QStringList keys =
+        isShown && record_ ? undeployedSettings(workspace_.document.project(), *record_) : QStringList();
+    QStringList names;
+    for (const QString &key : keys.mid(0, named))
+        names << (key.startsWith(u"postgres.parameters.") ? key.section(u'.', 2)
+                                                          : fieldLabels().value(key, {key, {}}).label);
+    if (keys.size() > named)
+        names << QStringLiteral("…");
+    card_->setHeadline(tr("%n change(s) not deployed: %1", nullptr, static_cast<int>(keys.size()))
+                           .arg(names.join(QStringLiteral(", "))));
+    setVisible(!keys.isEmpty());
+}
+
+} // namespace howdah::ui
