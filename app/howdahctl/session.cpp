@@ -178,6 +178,14 @@ Result<Survey> Session::look(const Transports &known) const
     return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true}, {}, stop()), false);
 }
 
+void Session::compressConnections()
+{
+    connect_ = [plain = connect_](HostAddress address, const std::stop_token &stop) {
+        address.compress = true;
+        return plain(address, stop);
+    };
+}
+
 Result<Survey> Session::checkHealth(const Transports &known) const
 {
     return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true, healthRequest}, {}, stop()),

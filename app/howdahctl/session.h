@@ -40,6 +40,8 @@ public:
     [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
     /// As look(), with the health checks.
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
+    /// Later connections use SSH compression, which suits repeated polls.
+    void compressConnections();
     /// New connections to the hosts, for a workflow.
     [[nodiscard]] ClusterSession cluster() const;
 

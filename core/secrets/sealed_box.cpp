@@ -151,7 +151,8 @@ bool isSealed(const QByteArray &file)
     return QJsonDocument::fromJson(file).object().contains(QLatin1String(mark));
 }
 
-Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, const QString &where)
+Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, const QString &where,
+                          const std::optional<SealKey> &known)
 {
     const QJsonObject object = QJsonDocument::fromJson(file).object();
     const int written = object.value(QLatin1String(mark)).toInt();
@@ -176,7 +177,10 @@ Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, cons
         || field(object, "sum") != checkSum(headText, box))
         return damaged(where);
 
-    Result<SealKey> key = keyOf(passphrase, head.cost, head.salt);
+    // Deriving a key maps so much memory that other threads of the process can stall.
+    const bool isKnown = known && known->salt == head.salt && known->cost.passes == head.cost.passes
+                         && known->cost.memory == head.cost.memory;
+    Result<SealKey> key = isKnown ? Result<SealKey>(*known) : keyOf(passphrase, head.cost, head.salt);
     if (!key)
         return fail(key.error());
     const QByteArray proof = derived(*key, ProofPurpose).reveal();

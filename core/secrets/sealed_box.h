@@ -39,6 +39,8 @@ struct Opened {
 [[nodiscard]] bool isSealed(const QByteArray &file);
 
 /// `where` names the file in messages. Errors: Auth = another passphrase; Io = damaged, changed, or of a newer Howdah.
-[[nodiscard]] Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, const QString &where);
+/// `known` is a key of the same passphrase. It is used if the file has its salt and cost.
+[[nodiscard]] Result<Opened> openSealed(const QByteArray &file, const Secret &passphrase, const QString &where,
+                                        const std::optional<SealKey> &known = {});
 
 } // namespace howdah

@@ -36,13 +36,16 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
     if (!content)
         return fail(content.error());
     Secret passphrase;
+    std::optional<SealKey> known;
     {
         const std::scoped_lock lock(mutex_);
         passphrase = passphrase_;
+        if (passphrase == keyPassphrase_)
+            known = key_;
     }
     if (passphrase.isEmpty())
         return passphraseMissing(false);
-    Result<Opened> opened = openSealed(*content, passphrase, path_);
+    Result<Opened> opened = openSealed(*content, passphrase, path_, known);
     const std::scoped_lock lock(mutex_);
     if (!opened) {
         // Asked for again; but not one that was set while this was trying.
@@ -58,6 +61,7 @@ Result<Secrets> SealedSecretStore::load(const QString &projectId)
                     SecretsText::tr("Restore this project's secrets file, from a backup if necessary. If the project "
                                     "ID was changed manually, change it back."));
     key_ = std::move(opened->key);
+    keyPassphrase_ = passphrase;
     return secretsFromJson(opened->content.reveal(), path_);
 }
 
@@ -88,6 +92,8 @@ Result<> SealedSecretStore::store(const QString &projectId, const Secrets &secre
     if (const Result<> written = writePrivateFile(path_, *sealed); !written)
         return fail(written.error());
     const std::scoped_lock lock(mutex_);
+    if (!key_)
+        keyPassphrase_ = passphrase;
     key_ = std::move(key);
     return {};
 }

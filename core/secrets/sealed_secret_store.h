@@ -29,6 +29,7 @@ private:
     mutable std::mutex mutex_; ///< of the members below; not held while a key is made
     Secret passphrase_;
     std::optional<SealKey> key_; ///< opens the file, or made it
+    Secret keyPassphrase_;       ///< from which `key_` was derived
 };
 
 } // namespace howdah

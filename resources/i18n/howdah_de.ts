@@ -2993,6 +2993,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Resume automatic failover with howdahctl resume PROJECT.</source>
         <translation>Setzen Sie das automatische Failover mit howdahctl resume PROJECT fort.</translation>
     </message>
+    <message>
+        <source>Make sure that etcd and its host are running: %1.</source>
+        <translation>Stellen Sie sicher, dass etcd und sein Host laufen: %1.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -19192,8 +19196,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Verwenden Sie den vollständigen Namen der Unit, z. B. patroni.service.</translation>
     </message>
     <message>
-        <source>Set backup.type to s3 (bucket) or posix (shared directory).</source>
-        <translation>Setzen Sie backup.type auf s3 (Bucket) oder posix (gemeinsames Verzeichnis).</translation>
+        <source>Set backup.type to a bucket (s3) or a shared directory (posix).</source>
+        <translation>Setzen Sie backup.type auf einen Bucket (s3) oder ein gemeinsames Verzeichnis (posix).</translation>
     </message>
     <message>
         <source>2 etcd members tolerate no failures, the same as 1 member; the second member is only one more point of failure</source>
@@ -23328,8 +23332,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Datenverlust</translation>
     </message>
     <message>
-        <source>No committed data</source>
-        <translation>Keine committeten Daten</translation>
+        <source>No committed data is lost</source>
+        <translation>Keine committeten Daten gehen verloren</translation>
     </message>
     <message>
         <source>Also lost</source>

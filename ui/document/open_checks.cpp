@@ -1,5 +1,6 @@
 #include "ui/document/open_checks.h"
 
+#include "core/platform/platform.h"
 #include "ui/document/tested_repositories.h"
 
 #include <algorithm>
@@ -91,6 +92,24 @@ std::vector<OpenCheck> openChecks(const Workspace &workspace, Verdict verdict)
     if (verdict == Verdict::Warning)
         addBucketTestWarnings(open, workspace);
     return open;
+}
+
+std::vector<Finding> findingsWithHosts(const Workspace &workspace)
+{
+    const Project &project = workspace.document.project();
+    std::vector<Finding> findings = workspace.document.openFindings();
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        const HostFacts *facts = workspace.knowledge.facts(member->name);
+        if (facts == nullptr)
+            continue;
+        const Result<Platform> platform = platformFor(project, facts->os);
+        if (!platform && platform.error().code == u"package-missing") {
+            findings.push_back({Severity::Problem, platform.error().code, QStringLiteral("packages.source"),
+                                platform.error().what, platform.error().hint});
+            break;
+        }
+    }
+    return findings;
 }
 
 } // namespace howdah::ui

@@ -14,4 +14,7 @@ struct OpenCheck {
 /// has superseded.
 [[nodiscard]] std::vector<OpenCheck> openChecks(const Workspace &workspace, Verdict verdict);
 
+/// The project's open findings, and a package that the checked hosts' distribution does not have.
+[[nodiscard]] std::vector<Finding> findingsWithHosts(const Workspace &workspace);
+
 } // namespace howdah::ui

@@ -18,11 +18,19 @@ QString sentence(const Project &project, QString text)
     return withFieldLabels(text);
 }
 
+QString shownEvidence(const Error &error)
+{
+    QStringList lines = error.evidence.split(u'\n');
+    if (!error.code.isEmpty())
+        lines.removeIf([](const QString &line) { return line.startsWith(u"howdah-error "); });
+    return lines.join(u'\n').trimmed();
+}
+
 void showErrorIn(InlineQuestion &card, const Project &project, const Error &error)
 {
     card.setHeadline(sentence(project, error.what));
     card.setDetail(sentence(project, error.hint));
-    card.setEvidence(error.evidence);
+    card.setEvidence(shownEvidence(error));
     card.clearButtons();
     for (const Task &task : tasksIn(error.hint))
         offerTask(*card.addButton(task.title + u'…'), task);

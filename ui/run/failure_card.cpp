@@ -1,5 +1,6 @@
 #include "ui/run/failure_card.h"
 
+#include "ui/document/sentence.h"
 #include "ui/document/tasks.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
@@ -176,13 +177,14 @@ void FailureCard::show(qsizetype number)
     const QString &what = failure.error.what;
     headline_->setText(what);
     setAccessibleName(what);
-    setAccessibleDescription(failure.error.evidence);
+    const QString evidence = shownEvidence(failure.error);
+    setAccessibleDescription(evidence);
 
-    QStringList lines = failure.error.evidence.trimmed().split(QLatin1Char('\n'));
+    QStringList lines = evidence.split(QLatin1Char('\n'));
     if (lines.size() > shownLines)
         lines = QStringList{QStringLiteral("…")} + lines.mid(lines.size() - shownLines);
     evidence_->setText(lines.join(QLatin1Char('\n')));
-    evidence_->setVisible(!failure.error.evidence.isEmpty());
+    evidence_->setVisible(!evidence.isEmpty());
 
     source_->setText(failure.step.isEmpty()
                          ? QString()

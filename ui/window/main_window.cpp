@@ -83,7 +83,12 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     layout->addWidget(notices_);
     layout->addWidget(stack_, 1);
     setCentralWidget(central);
-    notices_->addCard(new VaultCard(workspace_->vault));
+    auto *vault = new VaultCard(workspace_->vault);
+    notices_->addCard(vault);
+    connect(vault, &VaultCard::wanted, this, [this, vault] {
+        if (workspace_->vault.needs() == StoreNeed::Passphrase) // a new passphrase is requested while the user types
+            vault->setFocus();
+    });
     notices_->addCard(questions_);
     notices_->addCard(changes_);
     markPane(modeBar_);

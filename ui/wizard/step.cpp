@@ -39,7 +39,7 @@ bool isUnfilled(const Finding &finding, const Project &project)
 Counts countFindings(const Workspace &workspace, const std::function<bool(const Finding &)> &isCounted)
 {
     Counts counts;
-    for (const Finding &finding : workspace.document.openFindings()) {
+    for (const Finding &finding : findingsWithHosts(workspace)) {
         if (isCounted(finding) && !isUnfilled(finding, workspace.document.project()))
             ++(finding.severity == Severity::Problem ? counts.problems : counts.warnings);
     }

@@ -70,6 +70,8 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
     Result<Session> session = Session::open(common, Purpose::Tend);
     if (!session)
         return report(session.error());
+    if (options.watch)
+        session->compressConnections();
     Transports known;
     std::optional<std::vector<Alert>> alerts;
     ClusterFacts checked; // --watch repeats the health checks once a minute

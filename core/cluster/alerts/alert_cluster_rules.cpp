@@ -326,6 +326,7 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
         return;
     }
     const QString who = silent.join(QStringLiteral(", "));
+    const bool areAllReached = std::ranges::all_of(etcd.voters, &EtcdVoterStatus::reached);
     found.push_back(about(AlertKind::QuorumWeak, AlertLevel::Warning,
                           etcd.spare() == 0
                               ? AlertText::tr("%1 of %2 etcd members are healthy. One more failure loses quorum.")
@@ -333,7 +334,8 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
                                     .arg(all)
                               : AlertText::tr("%1 of %2 etcd members are healthy.").arg(etcd.healthy()).arg(all),
                           AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, silent),
-                          AlertText::tr("Check the etcd log on %1.").arg(who)));
+                          areAllReached ? AlertText::tr("Check the etcd log on %1.").arg(who)
+                                        : AlertText::tr("Make sure that etcd and its host are running: %1.").arg(who)));
 }
 
 } // namespace howdah

@@ -121,7 +121,7 @@ void checkBackup(const Project &project, Findings &findings)
             isDescribed ? Text::tr("backups are disabled: backup.s3 is configured, but backup.type is not s3")
                         : Text::tr("backups are disabled: replicas do not protect against accidental data changes"),
             isDescribed ? Text::tr("Set backup.type to s3.")
-                        : Text::tr("Set backup.type to s3 (bucket) or posix (shared directory)."));
+                        : Text::tr("Set backup.type to a bucket (s3) or a shared directory (posix)."));
         return;
     }
     for (const Repository &repository : repositoriesOf(project)) {

@@ -33,7 +33,7 @@ Result<std::optional<CommandOutput>> ShellChannel::run(const Command &command, c
     out_.emplace(mark, keptOutput_);
     err_.emplace(mark, keptOutput_);
     const auto isComplete = [this] { return out_->status() && err_->status(); };
-    Result<> exchanged = channel_.exchange(shellRequest(command, mark), isComplete, shown, patience);
+    Result<> exchanged = channel_.exchange(requests_.encode(command, mark), isComplete, shown, patience);
     if (!exchanged) {
         if (exchanged.error().kind == ErrorKind::Timeout) {
             exchanged.error().hint.clear(); // the command does not keep running

@@ -21,6 +21,7 @@ public:
 private:
     const Session &session_;
     const qsizetype keptOutput_;
+    ShellRequests requests_;
     std::optional<ShellReply> out_;
     std::optional<ShellReply> err_;
     const OutputSink sink_;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include <QCryptographicHash>
+
 namespace howdah::ssh {
 
 namespace {
@@ -12,8 +14,8 @@ namespace {
 constexpr auto shellLoop =
     R"sh(dir=$(mktemp -d /run/howdah-shell.XXXXXX); export HOWDAH_SHELL_DIR=$dir; )sh"
     R"sh(LC_ALL=C limit=$1; set -o pipefail; exec 4>&1; echo howdah-ready; )sh"
-    R"sh(while read -r mark seconds a b && echo "$seconds" && read -r -N "$a" words && read -r -N "$b" input; )sh"
-    R"sh(do wait; ( echo "$mark"; echo "$mark" >&2; )sh"
+    R"sh(while read -r mark seconds a b n && echo "$seconds" && read -r -N "$a" words && read -r -N "$b" input; )sh"
+    R"sh(do wait; [[ $input == "=" ]] || kept[n]=$input; input=${kept[n]}; ( echo "$mark"; echo "$mark" >&2; )sh"
     R"sh({ { trap '' PIPE; printf %b "$input" 2>&- || :; } | eval "$words" 2>&1 >&3 3>&- | cat >&2; } 3>&1 | cat; )sh"
     R"sh(printf -v end '%s %03d' "$mark" $?; echo "$end" >&2; echo "$end" ) >&4 4>&- & done | )sh"
     R"sh({ trap 'trap "" TERM; kill -TERM 0; rm -rf -- "$dir"; sleep 1; kill -KILL 0' EXIT; )sh"
@@ -37,13 +39,21 @@ Command shellCommand(std::chrono::seconds idleLimit)
                              QStringLiteral("howdah-monitor"), QString::number(idleLimit.count())});
 }
 
-QByteArray shellRequest(const Command &command, const QByteArray &mark)
+QByteArray ShellRequests::encode(const Command &command, const QByteArray &mark)
 {
-    // printf is built into bash, so the input is never an argument of a process. \c prints nothing, and keeps the size above 0.
+    const QByteArray digest = QCryptographicHash::hash(command.input(), QCryptographicHash::Sha256);
+    auto slot = static_cast<std::size_t>(std::ranges::find(kept_, digest) - kept_.begin());
+    QByteArray input = "="; // the one that is kept in the slot
+    if (slot == kept_.size()) {
+        slot = next_++ % kept_.size();
+        kept_.at(slot) = digest;
+        // printf is built into bash, so the input is never an argument of a process. \c prints nothing, and keeps the size above 0.
+        input = escapedForPrintf(command.input()) + "\\c";
+    }
     const QByteArray words = "LC_ALL=C.UTF-8 exec " + command.shellWords().toUtf8();
-    const QByteArray input = escapedForPrintf(command.input()) + "\\c";
     return mark + ' ' + QByteArray::number(static_cast<qint64>(command.limit().count())) + ' '
-           + QByteArray::number(words.size()) + ' ' + QByteArray::number(input.size()) + '\n' + words + input;
+           + QByteArray::number(words.size()) + ' ' + QByteArray::number(input.size()) + ' '
+           + QByteArray::number(static_cast<qint64>(slot)) + '\n' + words + input;
 }
 
 void ShellReply::feed(const QByteArray &chunk)

@@ -2,6 +2,8 @@
 
 #include "core/remote/command.h"
 
+#include <array>
+
 namespace howdah::ssh {
 
 /// The shell that runs on the host. It reads requests from stdin and runs one at a time. When stdin closes, or when no request has arrived for
@@ -12,8 +14,16 @@ namespace howdah::ssh {
 /// The line that the shell prints before it reads its first request.
 inline constexpr auto shellReadyLine = "howdah-ready";
 
-/// `mark` is a random word that is used for no other request.
-[[nodiscard]] QByteArray shellRequest(const Command &command, const QByteArray &mark);
+/// Encodes the requests for one shell. The shell keeps the last few inputs, so a script that is polled is sent only once.
+class ShellRequests {
+public:
+    /// `mark` is a random word that is used for no other request.
+    [[nodiscard]] QByteArray encode(const Command &command, const QByteArray &mark);
+
+private:
+    std::array<QByteArray, 8> kept_; ///< digests
+    std::size_t next_ = 0;
+};
 
 /// Extracts the reply to one request from stdout or stderr of the shell: "MARK\n", the command's bytes, "MARK STATUS\n" with three digits.
 class ShellReply {

@@ -84,7 +84,7 @@ class Board:
         panel = self.person.search(lambda node: plain(node.name) == "Operations" and node.getRole() not in BUTTON, "the Operations panel")
         for _ in looks(seconds):
             said = next((plain(node.name) for node in self.person.walk(panel)
-                         if plain(node.name).startswith(("Done after", "Done:", "Scheduled", "Not confirmed")) and showing(node)), None)
+                         if plain(node.name).startswith(("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed")) and showing(node)), None)
             if said:
                 self.person.press("Close the Operations panel")
                 return said

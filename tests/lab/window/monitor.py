@@ -106,15 +106,11 @@ class Watch:
         self.troubles.host_cut_off()
 
     def close(self):
-        leaving = time.time() * 1000
         self.person.menu("File", "Quit")
-        if self.changed:
-            self.person.press("Save")
         self.program.wait()
         if self.changed and self.changed not in pathlib.Path(self.project).read_text():
             raise Lost(f"the saved project does not say {self.changed}")
-        # Saving waits for the disk, which is the hosts' too.
-        slow = [event for event in json.loads(self.program.watchdog.read_text())["slow"] if event["at"] < leaving or not self.changed]
+        slow = json.loads(self.program.watchdog.read_text())["slow"]
         self.tell(f"closed; {len(blocking.own(slow))} events took the window more than 50 ms by its own doing")
         if frozen := blocking.frozen(slow):
             raise Lost("the window was frozen: " + blocking.told(frozen))

@@ -89,6 +89,16 @@ TEST_F(Polling, PassesBinaryAndLargeData)
     EXPECT_EQ(poll(Command::program({"head", "-c", "9000000", "/dev/zero"}))->out.size(), 9'000'000);
 }
 
+TEST_F(Polling, ARepeatedInputIsSentOnceAndNeverMixedUp)
+{
+    for (const char *input : {"a", "=", "a", "", "=", "b", "c", "d", "e", "f", "g", "h", "a", "=", "h", ""})
+        EXPECT_EQ(poll(Command::program({"cat"}).withInput(input))->out, input);
+    ssh::ShellRequests requests;
+    const Command large = Command::program({"cat"}).withInput(QByteArray(10'000, 'x'));
+    EXPECT_GT(requests.encode(large, "mark").size(), 10'000);
+    EXPECT_LT(requests.encode(large, "mark").size(), 100);
+}
+
 TEST_F(Polling, OutputOfABackgroundProcessBelongsToItsOwnRequest)
 {
     const auto output = poll(Command::script("(while kill -0 $$ 2>/dev/null; do :; done; echo late) &"));

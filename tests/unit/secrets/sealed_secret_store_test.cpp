@@ -60,6 +60,17 @@ TEST_F(SealedSecretStoreTest, whatIsSealedIsOpenedByThePassphraseAlone)
     EXPECT_TRUE(*loaded == secrets_);
 }
 
+TEST_F(SealedSecretStoreTest, aKeptKeyServesOnlyItsPassphraseAndSalt)
+{
+    const auto store = opened("right horse");
+    ASSERT_TRUE(store->store(project_, {}));
+    ASSERT_TRUE(QFile::remove(path_));
+    sealFirst();
+    EXPECT_TRUE(store->load(project_).value_or(Secrets()) == secrets_);
+    store->setPassphrase(Secret(QByteArray("wrong horse")));
+    EXPECT_FALSE(store->load(project_));
+}
+
 TEST_F(SealedSecretStoreTest, anotherPassphraseIsSaidToBeOne)
 {
     sealFirst();

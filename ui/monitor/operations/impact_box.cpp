@@ -46,7 +46,7 @@ void ImpactBox::setForecast(const OperationForecast &forecast, const std::vector
 {
     isRed_ = losesCommits(forecast);
     std::vector<FactRow> rows{{tr("Downtime"), forecast.downtime.isEmpty() ? tr("None") : forecast.downtime},
-                              {tr("Data loss"), isRed_ ? lossesText(forecast, true) : tr("No committed data")},
+                              {tr("Data loss"), isRed_ ? lossesText(forecast, true) : tr("No committed data is lost")},
                               {isRed_ ? tr("Also lost") : tr("Lost"), lossesText(forecast, false)}};
     rows.insert(rows.end(), more.begin(), more.end());
     rows_->setRows(rows);

@@ -22,6 +22,25 @@
 
 namespace howdah::ui {
 
+namespace {
+
+/// In the order of the layouts, which is the order on the screen.
+void appendFocusable(const QLayout *layout, QList<QWidget *> &widgets)
+{
+    for (int i = 0; layout != nullptr && i < layout->count(); ++i) {
+        QLayoutItem *item = layout->itemAt(i);
+        QWidget *widget = item->widget();
+        if (const auto *area = qobject_cast<FittedScrollArea *>(widget))
+            appendFocusable(area->widget()->layout(), widgets);
+        else if (widget != nullptr && widget->focusPolicy() != Qt::NoFocus)
+            widgets << widget;
+        else
+            appendFocusable(widget != nullptr ? widget->layout() : item->layout(), widgets);
+    }
+}
+
+} // namespace
+
 OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget *parent)
     : QDialog(parent),
       workspace_(workspace),
@@ -189,6 +208,10 @@ void OperationFrame::updateAction()
 
 void OperationFrame::showEvent(QShowEvent *event)
 {
+    QList<QWidget *> widgets; // a subclass has added its inputs after the buttons
+    appendFocusable(layout(), widgets);
+    for (qsizetype i = 1; i < widgets.size(); ++i)
+        setTabOrder(widgets[i - 1], widgets[i]);
     growToFit();
     QDialog::showEvent(event);
 }

@@ -1,5 +1,6 @@
 #include "ui/window/kit/open_kit_dialog.h"
 
+#include "core/base/home_path.h"
 #include "core/base/moment.h"
 #include "core/kit/install_kit.h"
 #include "core/kit/kit_file.h"
@@ -50,7 +51,7 @@ void OpenKitDialog::accept()
 
 void OpenKitDialog::unlock()
 {
-    const QString path = file_->edit()->text().trimmed();
+    const QString path = expandHome(file_->edit()->text().trimmed());
     if (path.isEmpty()) {
         showMessage(tr("Enter a file name."));
         return;
@@ -184,10 +185,10 @@ void OpenKitDialog::create()
         showError(kit.error());
     if (!kit || !unlockStore())
         return;
-    const QString path = projectFile_->text().trimmed();
+    const QString path = expandHome(projectFile_->text().trimmed());
     showMessage(tr("Storing the secrets…"));
     work().start(
-        [kit = *kit, original = *kit_, kitFile = file_->edit()->text().trimmed(), path,
+        [kit = *kit, original = *kit_, kitFile = expandHome(file_->edit()->text().trimmed()), path,
          store = store_](const std::stop_token &) {
             Result<QStringList> files = installKit(kit, path, *store);
             if (files)

@@ -1,5 +1,6 @@
 #include "ui/window/kit/save_kit_dialog.h"
 
+#include "core/base/home_path.h"
 #include "core/kit/kit_file.h"
 #include "core/kit/kit_status.h"
 #include "core/kit/runbook.h"
@@ -83,7 +84,7 @@ void SaveKitDialog::accept()
         again_->setFocus();
         return;
     }
-    const QString path = file_->text().trimmed();
+    const QString path = expandHome(file_->text().trimmed());
     if (path.isEmpty()) {
         showMessage(tr("Enter a file name."));
         return;

@@ -3,11 +3,14 @@
 #include "core/project/file/customized_keys.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
+#include "ui/document/open_checks.h"
 #include "ui/widgets/forms/meaning_card.h"
 #include "ui/wizard/postgres/parameters_card.h"
 #include "ui/wizard/postgres/passwords_card.h"
 #include "ui/wizard/postgres/postgres_meaning.h"
 #include "ui/wizard/postgres/sections.h"
+
+#include <QTableView>
 
 namespace howdah::ui {
 
@@ -35,13 +38,13 @@ PostgresPage::PostgresPage(Workspace &workspace, QWidget *parent)
     addSystemFields(advanced(tr("Operating system")), *bindings_);
     addSide(meaning_);
 
-    connect(&workspace.document, &ProjectDocument::changed, this, [this] {
+    const auto refresh = [this] {
         showMessages();
         showMeaning();
-    });
-    connect(&workspace.knowledge, &HostKnowledge::changed, this, &PostgresPage::showMeaning);
-    showMessages();
-    showMeaning();
+    };
+    connect(&workspace.document, &ProjectDocument::changed, this, refresh);
+    connect(&workspace.knowledge, &HostKnowledge::changed, this, refresh);
+    refresh();
 }
 
 void PostgresPage::showParameter(const QString &name)
@@ -54,7 +57,7 @@ void PostgresPage::showParameter(const QString &name)
 void PostgresPage::showMessages()
 {
     const Project &project = workspace_.document.project();
-    auto messages = messagesOf(project, workspace_.document.openFindings());
+    auto messages = messagesOf(project, findingsWithHosts(workspace_));
     for (auto &[field, message] : messages) {
         // The messages about all parameters appear together below the table.
         const QString name = field.section(QLatin1Char('.'), 2);

@@ -1,6 +1,7 @@
 #include "ui/document/tasks.h"
 
 #include "tests/support/source_path.h"
+#include "ui/document/sentence.h"
 
 #include <gtest/gtest.h>
 
@@ -10,6 +11,14 @@
 
 namespace howdah::test::tasks_test {
 namespace {
+
+TEST(Evidence, AMarkerIsHiddenOnlyIfItWasDiagnosed)
+{
+    Error error{ErrorKind::Blocked, {}, {}, "pg_dump: no match\nhowdah-error extract-missing orders"};
+    EXPECT_EQ(ui::shownEvidence(error), error.evidence);
+    error.code = "extract-missing";
+    EXPECT_EQ(ui::shownEvidence(error), "pg_dump: no match");
+}
 
 TEST(Tasks, ACommandBecomesItsNameWithItsSubject)
 {

@@ -3,6 +3,7 @@
 #include "core/project/availability/failover_preset.h"
 #include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/samples.h"
+#include "ui/document/open_checks.h"
 
 #include <gtest/gtest.h>
 
@@ -251,6 +252,21 @@ TEST(PostgresPage, ShowsTheVersionThatTheHostsWouldInstall)
     shown.workspace->knowledge.setAnswer("pg3", older);
     EXPECT_EQ(version->currentText(), "Automatic (hosts differ: 17, 15)");
     EXPECT_FALSE(shown.workspace->document.isModified());
+}
+
+TEST(PostgresPage, AVersionThatTheDistributionLacksIsFlagged)
+{
+    Project project = sampleProject();
+    project.postgres.version = 15;
+    const Shown shown(project);
+    const auto isFlagged = [&] {
+        return std::ranges::count(ui::findingsWithHosts(*shown.workspace), "package-missing", &Finding::rule) == 1;
+    };
+    EXPECT_FALSE(isFlagged());
+    answerAll(*shown.workspace);
+    EXPECT_TRUE(isFlagged());
+    shown.workspace->document.edit({}, {}, [](Project &edited) { edited.packages.source = PackageSource::Pgdg; });
+    EXPECT_FALSE(isFlagged());
 }
 
 TEST(PostgresPage, OffersThePrivateSubnetOfTheHosts)

@@ -7,6 +7,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QComboBox>
 #include <QPushButton>
 
 namespace howdah::test::operation_frame_test {
@@ -49,6 +50,9 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
         if (isRed) {
             red << name;
             EXPECT_FALSE(frame.actionButton()->isEnabled()) << "the name must be typed";
+        }
+        if (name == "backup") {
+            EXPECT_EQ(frame.focusWidget(), frame.findChild<QComboBox *>()) << "the first input has the focus";
         }
         if (frame.actionButton()->isDefault() && !frame.inherits("howdah::ui::NewHostDialog"))
             startedByEnter << name;
