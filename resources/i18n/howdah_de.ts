@@ -15016,6 +15016,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <source>no data is lost if it is the most advanced quorum standby</source>
         <translation>es gehen keine Daten verloren, wenn es der Quorum-Standby mit dem neuesten Stand ist</translation>
     </message>
+    <message>
+        <source>the most advanced replica</source>
+        <translation>das aktuellste Replikat</translation>
+    </message>
 </context>
 <context>
     <name>howdah::WholeFile</name>
@@ -17945,10 +17949,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>PostgreSQL speichert vom Passwort der Rolle %1 nur einen Hash, daher lässt es sich nicht wiederherstellen; Anwendungen, die es kennen, funktionieren weiterhin. Speichern Sie es als „%2“ in den Secrets oder legen Sie mit howdahctl rotate PROJECT %2 ein neues fest.</translation>
     </message>
     <message>
-        <source>The data directories, the kept copies and the backups stay.</source>
-        <translation>Die Datenverzeichnisse, die aufbewahrten Kopien und die Backups bleiben erhalten.</translation>
-    </message>
-    <message>
         <source>To shut the cluster down, use howdahctl decommission.</source>
         <translation>Um den Cluster außer Betrieb zu nehmen, verwenden Sie howdahctl decommission.</translation>
     </message>
@@ -17971,6 +17971,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>To see the space that the kept data takes, or to remove it, use howdahctl copies.</source>
         <translation>Um den Speicherplatz der aufbewahrten Daten anzuzeigen oder sie zu entfernen, verwenden Sie howdahctl copies.</translation>
+    </message>
+    <message>
+        <source>Not lost: the data directories, the kept copies and the backups.</source>
+        <translation>Erhalten bleiben: die Datenverzeichnisse, die aufbewahrten Kopien und die Backups.</translation>
     </message>
 </context>
 <context>
@@ -23749,6 +23753,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Old data directories, kept until you remove them (Backups &gt; Kept copies shows their size): %1</source>
         <translation>Alte Datenverzeichnisse, die aufbewahrt werden, bis Sie sie entfernen (Größe unter Backups &gt; Aufbewahrte Kopien): %1</translation>
     </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
+    </message>
+    <message>
+        <source>one member at a time</source>
+        <translation>ein Mitglied nach dem anderen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ItemView</name>
@@ -24520,10 +24532,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Grafiken, Metriken, Verlauf, Leistung</translation>
     </message>
     <message>
-        <source>journal, errors, messages</source>
-        <translation>Journal, Fehler, Meldungen, Protokoll</translation>
-    </message>
-    <message>
         <source>Set up s&amp;tep</source>
         <translation>Einrichtungssc&amp;hritt</translation>
     </message>
@@ -24634,6 +24642,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>change settings, configuration, postgresql.conf</source>
         <translation>Einstellungen ändern, Konfiguration, postgresql.conf</translation>
+    </message>
+    <message>
+        <source>dark theme, language, text size, UTC</source>
+        <translation>dunkles Design, Sprache, Textgröße, UTC</translation>
+    </message>
+    <message>
+        <source>journal, errors, messages, slow statements</source>
+        <translation>Journal, Fehler, Meldungen, langsame Anweisungen</translation>
     </message>
 </context>
 <context>
@@ -26211,6 +26227,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>It was interrupted, or is still running in another program.</source>
         <translation>Er wurde unterbrochen oder läuft noch in einem anderen Programm.</translation>
+    </message>
+    <message>
+        <source>Result: %1</source>
+        <translation>Ergebnis: %1</translation>
     </message>
 </context>
 <context>
@@ -30358,7 +30378,7 @@ Nicht enthalten: %2.</translation>
     </message>
     <message>
         <source>out of rotation; amber: over a limit</source>
-        <translation>aus der Verteilung genommen; gelb: über einem Grenzwert</translation>
+        <translation>nicht in Verteilung; gelb: über Limit</translation>
     </message>
     <message>
         <source>%1, receive lag %2</source>
@@ -30651,10 +30671,6 @@ Nicht enthalten: %2.</translation>
         <translation>Kehrt zu den Daten vor dem letzten Upgrade zurück.</translation>
     </message>
     <message>
-        <source>Check</source>
-        <translation>Prüfen</translation>
-    </message>
-    <message>
         <source>Rehearse</source>
         <translation>Generalprobe starten</translation>
     </message>
@@ -30677,6 +30693,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Blocker: %1</source>
         <translation>Hindernis: %1</translation>
+    </message>
+    <message>
+        <source>Install and check</source>
+        <translation>Installieren und prüfen</translation>
     </message>
 </context>
 <context>

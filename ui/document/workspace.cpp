@@ -78,6 +78,8 @@ Workspace::Workspace(Access access, QObject *parent)
         vault.open(document.project().id); // the workflow may have changed the store
     });
     connect(&operations, &Operations::ended, this, changed);
+    connect(&monitor, &ClusterMonitor::changed, this,
+            [this] { served_ = hasServed(); }); // a restart forgets the leader
     connect(&document, &ProjectDocument::changed, &knowledge, [this, doors = doorsOf(document.project())]() mutable {
         QMap<QString, QString> now = doorsOf(document.project());
         QStringList others;

@@ -149,8 +149,10 @@ void OperationsPanel::fill()
         if (entry.run == before.run && entry.file.path == before.file.path)
             current = choice_->count();
         choice_->addItem(entry.run ? stateIcon(stateOfRun(*entry.run)) : icon(QStringLiteral("view-list-details")),
-                         QStringLiteral("%1 · %2").arg(entry.run ? entry.run->title() : titleOf(entry.file),
-                                                       clockText(entry.file.began, QDateTime::currentDateTimeUtc())));
+                         QStringLiteral("%1 · %2").arg(
+                             entry.run ? entry.run->title()
+                                       : titleOf(entry.file, eventOf(entry.file, workspace_.monitor.log().entries())),
+                             clockText(entry.file.began, QDateTime::currentDateTimeUtc())));
     }
     choice_->setCurrentIndex(entries_.empty() ? -1 : current);
     showChosen();
@@ -168,8 +170,9 @@ void OperationsPanel::showChosen()
     runLog_->setEnabled(run != nullptr && run->end() && !run->end()->runLog.isEmpty());
     if (entry.file.path.isEmpty() || isLoaded || reading_.isRunning())
         return;
-    reading_.start([file = entry.file, project = workspace_.document.project()](
-                       const std::stop_token &) { return readPastRun(file, project); },
+    reading_.start([file = entry.file, project = workspace_.document.project(),
+                    event = eventOf(entry.file, workspace_.monitor.log().entries())](
+                       const std::stop_token &) { return readPastRun(file, project, event); },
                    [this, path = entry.file.path](const PastRun &past) {
                        loaded_ = path;
                        past_.replay(past.compared, past.events, past.end);

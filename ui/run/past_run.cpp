@@ -5,6 +5,8 @@
 
 #include <QCoreApplication>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
 namespace {
@@ -34,16 +36,27 @@ RunEnd endInLog(const RunSummary &summary, bool isTruncated)
 
 } // namespace
 
-QString titleOf(const RunLogFile &file)
+std::optional<JournalEntry> eventOf(const RunLogFile &file, const std::vector<JournalEntry> &events)
 {
+    const auto found = std::ranges::find_if(events, [&](const JournalEntry &event) {
+        return event.kind == JournalEntry::Kind::Asked
+               && event.from.toSecsSinceEpoch() == file.began.toSecsSinceEpoch();
+    });
+    return file.workflow.isEmpty() || found == events.end() ? std::nullopt : std::optional(*found);
+}
+
+QString titleOf(const RunLogFile &file, const std::optional<JournalEntry> &event)
+{
+    if (event)
+        return event->what.left(1).toUpper() + event->what.mid(1);
     return operationTitle(file.workflow.isEmpty() ? QStringLiteral("deploy") : file.workflow);
 }
 
-PastRun readPastRun(const RunLogFile &file, const Project &project)
+PastRun readPastRun(const RunLogFile &file, const Project &project, const std::optional<JournalEntry> &event)
 {
     const auto compared = std::make_shared<ComparedPlan>();
     compared->project = project;
-    compared->forecast.title = titleOf(file);
+    compared->forecast.title = titleOf(file, event);
     Result<Journal> journal = readJournal(file.path, Run::keptEvents);
     if (!journal) {
         RunEnd end;
@@ -62,6 +75,8 @@ PastRun readPastRun(const RunLogFile &file, const Project &project)
         }
     }
     RunEnd end = endInLog(summary, journal->truncated);
+    if (event && summary.outcome == RunOutcome::Succeeded)
+        end.details = QStringList{PastWords::tr("Result: %1").arg(event->outcome)};
     end.runLog = file.path;
     return {compared, std::move(journal->events), end};
 }

@@ -108,7 +108,8 @@ void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
     connect(add(menu, "edit-find", tr("&Go to or run…"), QKeySequence(Qt::CTRL | Qt::Key_K)), &QAction::triggered, this,
             &MainMenu::locatorWanted);
     menu.addSeparator();
-    connect(add(menu, "configure", tr("Se&ttings…"), QKeySequence(Qt::CTRL | Qt::Key_Comma)), &QAction::triggered, this,
+    QAction *settings = add(menu, "configure", tr("Se&ttings…"), QKeySequence(Qt::CTRL | Qt::Key_Comma));
+    connect(withKeywords(settings, tr("dark theme, language, text size, UTC")), &QAction::triggered, this,
             &MainMenu::settingsWanted);
 }
 
@@ -125,7 +126,7 @@ void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
     ofProject_ << clusters << setUp << monitor << backups;
     menu.addSeparator();
     menu.addActions({withKeywords(actions.charts, tr("graphs, metrics, history, performance")),
-                     withKeywords(actions.allLogs, tr("journal, errors, messages")),
+                     withKeywords(actions.allLogs, tr("journal, errors, messages, slow statements")),
                      withKeywords(actions.operations, tr("runs, progress, history, run log"))});
     QMenu *steps = menu.addMenu(tr("Set up s&tep"));
     for (const Step step : allSteps) {

@@ -198,9 +198,10 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
         const ExpectedFailover expected = expectedFailover(status.patroni);
         loss.outageFrom = expected.hostLossFrom;
         loss.outageTo = expected.hostLossTo;
+        const bool isOpen = std::ranges::count(loss.candidates, true, &CandidateVerdict::can) > 1;
         loss.sentence = ifDies
                         + Words::tr("%1 is promoted in about %2 to %3 s; %4.")
-                              .arg(loss.candidates.front().member)
+                              .arg(isOpen ? Words::tr("the most advanced replica") : loss.candidates.front().member)
                               .arg(loss.outageFrom)
                               .arg(loss.outageTo)
                               .arg(loss.candidates.front().reason);

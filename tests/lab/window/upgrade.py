@@ -20,7 +20,7 @@ def main(howdah, work, project, secrets, known_hosts, action, version):
         person.await_text("streaming", 120)
         person.menu("Maintenance", "Major upgrade…")
         if action == "upgrade":
-            for stage in ("Check", "Rehearse"):
+            for stage in ("Install and check", "Rehearse"):
                 person.press(stage)
                 person.press("Continue the upgrade…", patience=400)
             person.await_text("according to the rehearsal", 60)

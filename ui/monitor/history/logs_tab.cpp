@@ -1,7 +1,7 @@
 #include "ui/monitor/history/logs_tab.h"
 
 #include "core/base/moment.h"
-#include "core/facts/host/haproxy_instance.h"
+#include "core/project/services.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/widgets/text.h"
 #include "ui/widgets/viewers/log_view.h"
@@ -63,10 +63,12 @@ QLayout *LogsTab::makeChoices(const QString &host)
     for (const Host &one : project_.hosts) {
         names << one.name;
         host_->addItem(one.name, one.name);
-        for (const QString &unit : clusterUnits(project_, one)) {
-            // The unit of HAProxy may differ between hosts.
-            if (unit_->findData(unit) < 0)
-                unit_->addItem(unit == packagedHaproxy().unit ? QStringLiteral("HAProxy") : unit, unit);
+        for (const ClusterService *service : servicesOn(project_, one)) {
+            const QStringList units = service->units(project_);
+            for (const QString &unit : units) {
+                if (unit_->findData(unit) < 0)
+                    unit_->addItem(units.size() == 1 ? titleOf(*service) : unit, unit);
+            }
         }
     }
     log_->setSources(names);

@@ -22,6 +22,8 @@
 #include <QScrollArea>
 #include <QVBoxLayout>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
 namespace {
@@ -260,7 +262,7 @@ void Inspector::show(const ClusterPicture &picture, const ClusterMonitor &monito
     showHead(picture, found != nullptr ? *found : listedHost(*member));
     showFacts(picture, monitor);
     showLag(picture, monitor, now);
-    showPending(monitor.host(host), picture.member(host));
+    showPending(picture, monitor.host(host));
     showLoss(picture, monitor);
     diskSection_->setVisible(member != nullptr && !member->disks.empty());
     if (member != nullptr)
@@ -344,8 +346,9 @@ void Inspector::showLag(const ClusterPicture &picture, const ClusterMonitor &mon
         lag_->setHistory(monitor.lagHistory(host_), monitor.status().patroni.maximumLagOnFailover, now);
 }
 
-void Inspector::showPending(const MonitoredHost &seen, const MemberView *member)
+void Inspector::showPending(const ClusterPicture &picture, const MonitoredHost &seen)
 {
+    const MemberView *member = picture.member(host_);
     pendingSection_->setVisible(member != nullptr && member->pendingRestart);
     if (member == nullptr || !member->pendingRestart)
         return;
@@ -358,6 +361,11 @@ void Inspector::showPending(const MonitoredHost &seen, const MemberView *member)
                                ? tr("Restart pending")
                                : tr("Restart pending for %n setting(s)", nullptr, static_cast<int>(rows.size())));
     pending_->setRows(rows);
+    if (std::ranges::count(picture.members, true, &MemberView::pendingRestart) > 1) {
+        restart_->setText(tr("Rolling restart…"));
+        restartNote_->setText(tr("one member at a time"));
+        return;
+    }
     restart_->setText(tr("&Restart %1…").arg(host_.size() > 18 ? tr("member") : host_));
     restartNote_->setText(member->leads ? tr("writes stop during the restart") : tr("this member only, no failover"));
 }

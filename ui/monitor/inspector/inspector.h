@@ -39,7 +39,7 @@ private:
     void showHead(const ClusterPicture &picture, const Host &host);
     void showFacts(const ClusterPicture &picture, const ClusterMonitor &monitor);
     void showLag(const ClusterPicture &picture, const ClusterMonitor &monitor, qint64 now);
-    void showPending(const MonitoredHost &seen, const MemberView *member);
+    void showPending(const ClusterPicture &picture, const MonitoredHost &seen);
     void showLoss(const ClusterPicture &picture, const ClusterMonitor &monitor);
 
     QString host_;

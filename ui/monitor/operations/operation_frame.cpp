@@ -233,6 +233,8 @@ void OperationFrame::growToFit()
     const int around =
         layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(width()) : layout()->totalSizeHint().height();
     resize(width(), std::max(height(), std::min(around + scroll_->sizeHint().height(), screenRoom(*this).height())));
+    if (const int below = frameGeometry().bottom() - screen()->availableGeometry().bottom(); isVisible() && below > 0)
+        move(x(), y() - below);
 }
 
 } // namespace howdah::ui

@@ -189,7 +189,7 @@ void MemberCard::paintStateLine(QPainter &painter, const Tokens &tokens, QRect w
     QFont strong = font();
     strong.setBold(member_.state == State::Problem || (!member_.listed && !member_.age.isStale));
     QString text = stateLine(member_);
-    if (member_.age.isStale && textWidth(text, strong) > where.width())
+    if (member_.age.state != State::Ok && textWidth(text, strong) > where.width())
         text = member_.age.warning(); // more important than a state that may be outdated
     paintText(painter, where, text, strong, isLate ? tokens.warn.text : color);
 }

@@ -187,7 +187,7 @@ void UpgradeDialog::showStages()
     }
     inputs()->setRowVisible(button(Stage::Continue), isContinued);
     inputs()->setRowVisible(button(Stage::Rollback), hasKeptData_ || stage() == Stage::Rollback);
-    const std::array actions{tr("Check"), tr("Rehearse"), tr("Upgrade"), tr("Continue"), tr("Roll back")};
+    const std::array actions{tr("Install and check"), tr("Rehearse"), tr("Upgrade"), tr("Continue"), tr("Roll back")};
     actionButton()->setText(actions.at(static_cast<std::size_t>(stage())));
 }
 

@@ -17,6 +17,7 @@
 #include "ui/run/host_log.h"
 #include "ui/run/log_area.h"
 #include "ui/run/operations_panel.h"
+#include "ui/run/past_run.h"
 #include "ui/theme/fonts.h"
 #include "ui/wizard/review/item_view.h"
 
@@ -186,6 +187,10 @@ TEST_F(RunViews, AFailedBackupShowsItsLogsItsCauseAndItsRunLog)
     EXPECT_TRUE(button("Open run log")->isEnabled());
     EXPECT_FALSE(
         readJournal(page_.operations().view()->run()->end().value().runLog).value_or(Journal()).events.empty());
+
+    const RunLogFile file = runLogsOf(journalFolder(), cluster_.workspace->monitor.project().cluster).back();
+    EXPECT_EQ(ui::titleOf(file, ui::eventOf(file, cluster_.workspace->monitor.log().entries())),
+              page_.operations().view()->run()->title());
 }
 
 TEST_F(RunViews, ARestoreThatWasPlannedFromTheMonitorRunsAndNamesTheStepThatFailed)

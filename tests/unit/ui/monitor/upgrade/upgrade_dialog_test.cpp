@@ -61,7 +61,7 @@ TEST_F(MajorUpgrade, TheNameConfirmsOnlyThePlanThatIsShown)
     EXPECT_TRUE(button(&dialog_, "Upgrade")->isEnabled());
     keepOldData({"pg1"});
     offer(Stage::Rollback, {});
-    EXPECT_EQ(button(&dialog_, "Check"), nullptr);
+    EXPECT_EQ(button(&dialog_, "Install and check"), nullptr);
     EXPECT_FALSE(button(&dialog_, "Roll back")->isEnabled());
 }
 
@@ -77,7 +77,7 @@ TEST_F(MajorUpgrade, ARefusedCheckRunsNothing)
 {
     dialog_.replan();
     ASSERT_TRUE(waitUntil([&] { return !dialog_.isPlanning(); }));
-    EXPECT_FALSE(button(&dialog_, "Check")->isEnabled());
+    EXPECT_FALSE(button(&dialog_, "Install and check")->isEnabled());
     EXPECT_TRUE(button(&dialog_, "Check again")->isEnabled());
 }
 
