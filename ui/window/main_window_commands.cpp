@@ -5,6 +5,7 @@
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/start/seen_text.h"
+#include "ui/start/start_page.h"
 #include "ui/widgets/glyph.h"
 #include "ui/widgets/panes.h"
 #include "ui/window/locator.h"

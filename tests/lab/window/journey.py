@@ -262,7 +262,7 @@ class Journey:
 
         p.menu("Maintenance", "Rotate passwords…")
         p.write("New value of postgres/rewind", NEW_PASSWORD)
-        p.await_step("New values for postgres/superuser", 60)
+        p.await_step("saved in the secret store when you start", 60)
         p.picture(self.work / "rotation.png")
         if any(is_on(host) for host in witness.members):
             raise Lost("the preview changed a member")

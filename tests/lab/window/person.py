@@ -194,7 +194,7 @@ class Person:
 
     def await_step(self, text, patience):
         """Unfolds the steps in an operation's dialog."""
-        self.press("What will happen", patience=patience)
+        self.act(self.find(CHECK, "What will happen", patience=patience))
         self.await_text(text, 10)
 
     def replace_text(self, node, text):

@@ -31,7 +31,7 @@ def main(howdah, work, project, secrets, known_hosts):
         person.tick("Also update all system packages, and reboot if required")
         person.write("Begin at", time.strftime("%H:%M:%S", time.localtime(time.time() + 45)))
         person.picture(program.work / "versions.png")
-        person.press("What will happen")
+        person.tick("What will happen")
         person.picture(program.work / "steps.png")
         person.press("Schedule update")
         person.await_text("scheduled", 20)
