@@ -20796,6 +20796,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
             <numerusform>%n Änderungen sind nicht bereitgestellt: %1</numerusform>
         </translation>
     </message>
+    <message>
+        <source>Could not read the last deployment from the leader, so undeployed changes are not listed</source>
+        <translation>Die letzte Bereitstellung konnte nicht vom Leader gelesen werden; ausstehende Änderungen werden nicht angezeigt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ChartsTab</name>

@@ -22,7 +22,8 @@ ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
     connect(&workspace.deployment, &Run::started, this, &ChangesBar::refresh);
     const auto forget = [this] {
         read_ = {};
-        setRecord(std::nullopt);
+        record_.reset();
+        refresh();
     };
     connect(&workspace.deployment, &Run::finished, this, forget);
     connect(&workspace, &Workspace::wasReset, this, forget);
@@ -38,19 +39,22 @@ void ChangesBar::followMonitor()
         return;
     const QDateTime deployed =
         monitor.facts().value(leader->name).operations.deployment.value_or(DeploymentFact()).when;
-    if (!deployed.isValid() || std::exchange(read_, deployed) == deployed)
+    if (!deployed.isValid() || (std::exchange(read_, deployed) == deployed && !retry_.hasExpired()))
         return;
+    retry_ = QDeadlineTimer(QDeadlineTimer::Forever);
     reading_.start([member = addressOf(monitor.project(), *leader, workspace_.access().knownHostsFile),
                     cluster = monitor.project().cluster, factory = workspace_.access().connect](
                        const std::stop_token &stop) { return readRecordFrom(member, cluster, factory, stop); },
                    [this, deployed](const Result<ClusterRecord> &record) {
-                       if (read_ == deployed) // Review reports a record that cannot be read
-                           setRecord(record ? std::optional(*record) : std::nullopt);
+                       if (read_ == deployed)
+                           setRecord(record);
                    });
 }
 
-void ChangesBar::setRecord(std::optional<ClusterRecord> record)
+void ChangesBar::setRecord(Result<ClusterRecord> record)
 {
+    if (!record)
+        retry_.setRemainingTime(std::chrono::minutes(1));
     record_ = std::move(record);
     refresh();
 }
@@ -65,8 +69,19 @@ void ChangesBar::refresh()
 {
     constexpr qsizetype named = 3;
     const bool isShown = isWanted_ && !workspace_.deployment.isRunning();
-    const QStringList keys =
-        isShown && record_ ? undeployedSettings(workspace_.document.project(), *record_) : QStringList();
+    if (!isShown || !record_) {
+        hide();
+        return;
+    }
+    const Result<ClusterRecord> &record = *record_;
+    card_->setToolTip(record ? QString() : record.error().what.toHtmlEscaped().prepend(QStringLiteral("<p>")));
+    if (!record) {
+        card_->setHeadline(
+            tr("Could not read the last deployment from the leader, so undeployed changes are not listed"));
+        show();
+        return;
+    }
+    const QStringList keys = undeployedSettings(workspace_.document.project(), *record);
     QStringList names;
     for (const QString &key : keys.mid(0, named))
         names << (key.startsWith(u"postgres.parameters.") ? key.section(u'.', 2)

@@ -3,6 +3,7 @@
 #include "core/record/cluster_record.h"
 #include "ui/document/workspace.h"
 
+#include <QDeadlineTimer>
 #include <QWidget>
 
 namespace howdah::ui {
@@ -16,7 +17,8 @@ class ChangesBar final : public QWidget {
 public:
     explicit ChangesBar(Workspace &workspace, QWidget *parent = nullptr);
 
-    void setRecord(std::optional<ClusterRecord> record);
+    /// A record that could not be read is reported, and requested again a minute later.
+    void setRecord(Result<ClusterRecord> record);
     /// False on the pages that show the changes themselves.
     void setWanted(bool isWanted);
 
@@ -29,7 +31,8 @@ private:
 
     Workspace &workspace_;
     InlineQuestion *card_;
-    std::optional<ClusterRecord> record_;
+    std::optional<Result<ClusterRecord>> record_; ///< absent until it has been read
+    QDeadlineTimer retry_{QDeadlineTimer::Forever};
     QDateTime read_; ///< the time of the deployment whose record was last requested
     bool isWanted_ = true;
     Background reading_; // last: its thread ends first

@@ -125,6 +125,8 @@ TEST_F(DailyWork, TheButtonOfAHintOpensItsTaskForItsHost)
 TEST_F(DailyWork, AChangedParameterIsInTheBarUntilItIsUndone)
 {
     auto *bar = window_.findChild<ui::ChangesBar *>();
+    bar->setRecord(fail(ErrorKind::Timeout, "no answer"));
+    EXPECT_TRUE(bar->isVisible()) << "unknown must not look like no changes";
     bar->setRecord(ClusterRecord{sharedProject(sampleProject()), {}, {}, {}});
     EXPECT_FALSE(bar->isVisible());
     action("Parameters")->trigger();
