@@ -34,6 +34,12 @@ struct PlanOptions {
     bool check = false; ///< exit code 6 when there is something to do
 };
 
+/// The other site.
+struct PeerOptions {
+    QString projectFile{}; ///< --peer; "" = not given
+    QString secretsFile{}; ///< --peer-secrets
+};
+
 struct DeployOptions {
     /// Gives these hosts new keys and certificates first, without names all of them.
     std::optional<QStringList> renew{};
@@ -44,6 +50,7 @@ struct DeployOptions {
     QString user{};         ///< starts the rotation of this user's login
     bool finish = false;    ///< finishes it instead
     bool terminate = false; ///< even if the old login is in use
+    PeerOptions peer{};
 };
 
 struct UpdateOptions {

@@ -20,6 +20,7 @@
 
 #include "app/howdahctl/commands/company_commands.h"
 #include "app/howdahctl/commands/migrate_command.h"
+#include "app/howdahctl/commands/site_command.h"
 #include "app/howdahctl/commands/user_commands.h"
 #include "core/project/file/project_schema.h"
 #include "core/project/near_words.h"
@@ -122,13 +123,15 @@ int main(int argc, char **argv)
         clusterKind);
     deploy->add_flag("--overwrite", common.overwrite,
                      "Deploy even if that undoes later deployments of other users, or restores a rotated password");
-    deploy->callback([&] { code = runDeploy(common, deployOptions); });
+    addPeerOptions(deploy, arguments, deployOptions.peer);
+    deploy->callback([&] { code = runDeployWithPeer(common, deployOptions); });
 
     const auto asForDeploy = [&](CLI::App *command) {
         command->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
         arguments.workflow(command, common);
         arguments.text(command, "--confirm", common.confirm, "Cluster name, to confirm the plan and any disk wipe",
                        clusterKind);
+        addPeerOptions(command, arguments, deployOptions.peer);
     };
 
     std::vector<std::string> what;
@@ -154,7 +157,7 @@ int main(int argc, char **argv)
         deployOptions.rotate.emplace();
         for (const std::string &name : what)
             *deployOptions.rotate << QString::fromStdString(name);
-        code = runDeploy(common, deployOptions);
+        code = runDeployWithPeer(common, deployOptions);
     });
 
     std::vector<std::string> hosts;
@@ -174,7 +177,7 @@ int main(int argc, char **argv)
             deployOptions.renew.emplace();
         for (const std::string &name : hosts)
             *deployOptions.renew << QString::fromStdString(name);
-        code = runDeploy(common, deployOptions);
+        code = runDeployWithPeer(common, deployOptions);
     });
 
     CLI::App *update = app.add_subcommand("update", "Run a rolling update of the cluster to the latest packages");
@@ -272,6 +275,7 @@ int main(int argc, char **argv)
     UserCommands userCommands(app, arguments, common, code);
     CompanyCommands company(app, arguments, common, code);
     MigrateCommand migrate(app, arguments, common, code);
+    SiteCommand site(app, arguments, common, code);
     KitCommands kit(app, arguments, common, code);
     MonitoringCommands monitoring(app, arguments, common, code);
     PullCommand pull(app, arguments, common, code);

@@ -200,12 +200,12 @@ Result<Survey> Session::ask(bool mustAll, const Transports &known, bool candidat
     return checked(survey(project_, connect_, known, options, {}, stop()), mustAll);
 }
 
-ClusterSession Session::cluster() const
+ClusterSession Session::cluster(std::optional<Project> peer) const
 {
     const auto notify = [](const QString &host, const QString &text) {
         tell(host.isEmpty() ? text : QStringLiteral("%1: %2").arg(host, text));
     };
-    return {project_, {connect_, common_.knownHostsFile, notify, common_.projectFile}};
+    return {project_, {connect_, common_.knownHostsFile, notify, common_.projectFile, std::move(peer)}};
 }
 
 Result<Survey> Session::checked(Survey found, bool mustAll) const

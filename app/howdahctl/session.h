@@ -44,8 +44,8 @@ public:
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
     /// Later connections are for repeated polls: compressed, and not retried after a refused login.
     void compressConnections();
-    /// New connections to the hosts, for a workflow.
-    [[nodiscard]] ClusterSession cluster() const;
+    /// New connections to the hosts, for a workflow; with `peer`, also to those of the other site.
+    [[nodiscard]] ClusterSession cluster(std::optional<Project> peer = {}) const;
 
     [[nodiscard]] const std::shared_ptr<SecretStore> &secrets() const { return secrets_; }
     [[nodiscard]] const Project &project() const { return project_; }

@@ -61,7 +61,7 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
         .inputs = [&] { return isComplete ? session.planInputs() : inputs.value_or(PlanInputs()); },
         .lock =
             (info.isDeployment || isAgreed) && !common.dryRun && !common.onlyCheck && !command.window.from.isValid()};
-    ClusterSession cluster = session.cluster();
+    ClusterSession cluster = session.cluster(workflow.peerSite());
     const Result<Prepared> prepared = prepareWorkflow(workflow, cluster, preparing, session.stop());
     if (!prepared)
         return report(prepared.error());

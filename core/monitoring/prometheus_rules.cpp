@@ -8,6 +8,7 @@
 #include "core/project/layout/disk_layout.h"
 #include "core/project/member_slot.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 
 #include <QRegularExpression>
 
@@ -220,10 +221,18 @@ QByteArray alertRules(const Project &project, bool withMonitors)
     values.lists.insert(QStringLiteral("backups"), backupDeadlines(project, project.thresholds));
     values.lists.insert(QStringLiteral("parts"), expectedCollectorParts(project));
     values.flags.insert(QStringLiteral("monitors"), withMonitors);
+    values.flags.insert(QStringLiteral("two_sites"), hasPeerSite(project));
+    values.text.insert(QStringLiteral("peer"), project.peerSite.cluster);
+    values.text.insert(
+        QStringLiteral("unless_standby"),
+        hasPeerSite(project)
+            ? QStringLiteral(" unless on (cluster) howdah:standby_site{cluster=\"%1\"}").arg(project.cluster)
+            : QString());
     values.flags.insert(QStringLiteral("pooler"), hasPooler(project));
     values.flags.insert(QStringLiteral("virtual_ip"), hasVirtualIp(project));
     return renderWithBraces(QStringLiteral("availability_rules.yml"), values)
            + renderWithBraces(QStringLiteral("endpoint_rules.yml"), values)
+           + (hasPeerSite(project) ? renderWithBraces(QStringLiteral("site_rules.yml"), values) : QByteArray())
            + renderWithBraces(QStringLiteral("check_rules.yml"), values)
            + renderWithBraces(QStringLiteral("data_rules.yml"), values);
 }

@@ -5,6 +5,7 @@
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/network_address.h"
 #include "core/project/services.h"
+#include "core/project/site/peer_site.h"
 #include "core/resource/firewall_access.h"
 
 #include <QRegularExpression>
@@ -99,6 +100,11 @@ std::vector<FirewallRule> neededAccess(const Project &project, const Host &host,
                 if (!own.contains(source))
                     rules.push_back({source, {number}});
             }
+        }
+        for (const QString &text : peerSources(project)) {
+            const std::optional<IpNetwork> network = parseIpNetwork(text);
+            if (network && (port->user == PortUser::Postgres || port->user == PortUser::PatroniRest))
+                rules.push_back({sourceText(*network), {number}});
         }
         for (const QString &text : project.postgres.clientNetworks) {
             const std::optional<IpNetwork> network = parseIpNetwork(text);

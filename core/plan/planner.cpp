@@ -33,6 +33,7 @@
 #include "core/plan/restore/clone_recipe.h"
 #include "core/plan/restore/restore_test_files.h"
 #include "core/plan/restore/verified_restore.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/plan/upgrade_state.h"
 #include "core/project/access/users.h"
 #include "core/project/layout/disk_layout.h"
@@ -262,6 +263,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         askForMemberCheck(project, request);
         askForBackups(project, request);
         askForClone(project, request);
+        askForPeerSite(project, request);
         askForRestoreTests(project, request);
     }
     askForVirtualIp(project, host, request);
@@ -324,11 +326,14 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planRequirements(context, builder);
     planWatchdog(context, builder);
     planRepositoryChange(context, builder);
+    planPeerSite(context, builder);
     planMemberChecks(context, builder);
     planLdap(context, builder);
     planServerFiles(context, builder);
     planPatroni(context, builder);
-    planTablespaces(context, builder);
+    const bool runsSql = !mayBeStandbySite(context);
+    if (runsSql)
+        planTablespaces(context, builder);
     planHaproxy(context, builder);
     planBackups(context, builder);
     planVirtualIp(context, builder);
@@ -336,9 +341,11 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planRestoreTests(context, builder);
     planMetrics(context, builder);
     planRestarts(context, builder);
-    planDatabases(context, builder);
+    if (runsSql)
+        planDatabases(context, builder);
     planPooler(context, builder);
-    planUsers(context, builder);
+    if (runsSql)
+        planUsers(context, builder);
     planDynamicConfig(context, builder);
     planServerCertificates(context, builder);
     planOwnSettings(context, builder);

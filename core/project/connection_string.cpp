@@ -5,6 +5,7 @@
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/network_address.h"
 #include "core/project/required_secrets.h"
+#include "core/project/site/peer_site.h"
 
 #include <QUrl>
 
@@ -18,6 +19,7 @@ struct Way {
     QStringList places;          ///< "lb1:5000"
     bool toMembers = false;      ///< then the client has to find the leader by itself
     bool sharesSessions = false; ///< each transaction may run on another server connection
+    bool spansSites = false;     ///< the client has to skip a site that is down or is the standby
 };
 
 Way wayTo(const Project &project, const ConnectionWish &wish)
@@ -37,8 +39,17 @@ Way wayTo(const Project &project, const ConnectionWish &wish)
         addresses = QStringList{project.haproxy.virtualIp};
     for (const QString &address : std::as_const(addresses))
         way.places << QStringLiteral("%1:%2").arg(inUrl(address)).arg(port);
+    way.spansSites = hasPeerSite(project);
+    if (way.spansSites) {
+        const Way other = wayTo(peerAsProject(project), wish);
+        way.places += other.places;
+        way.toMembers = way.toMembers || other.toMembers || !wish.readOnly;
+    }
     return way;
 }
+
+/// For each host. A load balancer without a leader holds a connection for longer (templates/haproxy.cfg).
+constexpr QLatin1String siteTimeoutSeconds("2");
 
 QString joined(const Parameters &parameters, QLatin1String between)
 {
@@ -66,6 +77,8 @@ QString libpq(const Project &project, const Way &way, const QString &user, const
     if (way.toMembers)
         parameters.emplace_back(QStringLiteral("target_session_attrs"),
                                 wish.readOnly ? QStringLiteral("prefer-standby") : QStringLiteral("read-write"));
+    if (way.spansSites)
+        parameters.emplace_back(QStringLiteral("connect_timeout"), siteTimeoutSeconds);
     if (project.security.tls) {
         parameters.emplace_back(QStringLiteral("sslmode"), QStringLiteral("verify-full"));
         parameters.emplace_back(QStringLiteral("sslrootcert"), inQuery(wish.authority));
@@ -80,6 +93,8 @@ QString jdbc(const Project &project, const Way &way, const QString &user, const 
     if (way.toMembers)
         parameters.emplace_back(QStringLiteral("targetServerType"),
                                 wish.readOnly ? QStringLiteral("preferSecondary") : QStringLiteral("primary"));
+    if (way.spansSites)
+        parameters.emplace_back(QStringLiteral("connectTimeout"), siteTimeoutSeconds);
     if (project.security.tls) {
         parameters.emplace_back(QStringLiteral("sslmode"), QStringLiteral("verify-full"));
         parameters.emplace_back(QStringLiteral("sslrootcert"), inQuery(wish.authority));

@@ -30,6 +30,7 @@ struct ConnectionWish {
 [[nodiscard]] QString passwordSecretOf(const Project &project, const ConnectionWish &wish);
 
 /// "10.1.0.20:5000": the virtual IP, or else every load balancer, or else every member; for a user with networks, the members unless pooled.
+/// Those of the other site follow.
 [[nodiscard]] QStringList clientEndpoints(const Project &project, const ConnectionWish &wish);
 
 /// The string for those endpoints, without the password. "" in a project without PostgreSQL hosts. Pure.

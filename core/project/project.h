@@ -170,6 +170,8 @@ struct PostgresSettings {
     std::vector<DatabaseUser> users{};
     bool privateDatabases = false; ///< PUBLIC cannot connect to the project's databases; on in new projects
     LdapSettings ldap{};
+    QString
+        tablespaceCluster{}; ///< the name in the tablespaces' directories, which two sites share; "" = this cluster's
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };
@@ -403,6 +405,19 @@ struct MonitoringSettings {
     bool operator==(const MonitoringSettings &) const = default;
 };
 
+/// The other of two sites. Howdah copies it from that site's project (core/project/site).
+struct PeerSite {
+    QString cluster{}; ///< "" = there is none
+    QString id{};
+    std::vector<Host> hosts{}; ///< their names, cluster addresses and roles
+    QStringList networks{};    ///< the user's: further addresses from which its members connect
+    QString virtualIp{};
+    bool companyCertificates = false;
+    RepositorySettings repository{};
+    RepositorySettings secondRepository{};
+    bool operator==(const PeerSite &) const = default;
+};
+
 struct Project {
     QString id;      ///< UUID without braces, made once by `newProject()`; secrets and generated ids hang on it
     QString cluster; ///< [a-z][a-z0-9_-]*, ≤ 40; Patroni scope, stanza, and part of file names
@@ -421,6 +436,7 @@ struct Project {
     MonitoringSettings monitoring{};
     PoolerSettings pooler{};
     AlertLimits thresholds{};
+    PeerSite peerSite{};
     bool operator==(const Project &) const = default;
 
     [[nodiscard]] const Host *findHost(const QString &name) const;

@@ -103,7 +103,7 @@ std::vector<StraySecret> straySecrets(const Project &project, const QStringList 
     for (const QString &name : stored) {
         const bool isHowdahsOwn = name.startsWith(QLatin1String("tls/")) || name.startsWith(QLatin1String("replaced/"))
                                   || name.startsWith(QLatin1String("unknown/")) || name.startsWith(u"migration/")
-                                  || name.startsWith(secret_name::superseded({}));
+                                  || name.startsWith(secret_name::superseded({})) || name.startsWith(u"peer/");
         if (isHowdahsOwn || isSourceSecret(name) || required.contains(name))
             continue;
         const QString meant = nearestWord(name, missing);

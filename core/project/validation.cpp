@@ -31,10 +31,11 @@ std::vector<Finding> validate(const Project &project)
 {
     rules::Findings findings;
     for (const auto check :
-         {rules::checkIdentity, rules::checkHosts, rules::checkAddresses, rules::checkTopology, rules::checkPorts,
-          rules::checkDisks, rules::checkPackages, rules::checkPostgres, rules::checkHba, rules::checkDatabases,
-          rules::checkUsers, rules::checkSlots, rules::checkParameters, rules::checkPatroni, rules::checkBackup,
-          rules::checkCloneSource, rules::checkHaproxy, rules::checkSecurity, rules::checkMonitoring})
+         {rules::checkIdentity,   rules::checkHosts,     rules::checkAddresses,  rules::checkTopology,
+          rules::checkPorts,      rules::checkDisks,     rules::checkPackages,   rules::checkPostgres,
+          rules::checkHba,        rules::checkDatabases, rules::checkUsers,      rules::checkSlots,
+          rules::checkParameters, rules::checkPatroni,   rules::checkBackup,     rules::checkCloneSource,
+          rules::checkHaproxy,    rules::checkSecurity,  rules::checkMonitoring, rules::checkPeerSite})
         check(project, findings);
     rules::checkPooler(project, findings);
     std::vector<Finding> found = findings.take();

@@ -1,5 +1,6 @@
 #include "core/tls/authority_file.h"
 
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/tls/company_certificates.h"
 #include "core/tls/tls_text.h"
@@ -12,8 +13,11 @@ namespace howdah {
 Result<> saveAuthority(const Project &project, const Secrets &secrets, const QString &path, bool replaces)
 {
     // With both, a client works before and after the change to the company's CA.
-    const QByteArray certificate =
+    QByteArray certificate =
         secrets.value(QLatin1String(secret_name::authority)).reveal() + companyRoots(project, secrets).join();
+    if (hasPeerSite(project) && !certificate.isEmpty())
+        certificate +=
+            secrets.value(secret_name::peerAuthority).reveal() + secrets.value(secret_name::peerCompanyRoots).reveal();
     if (certificate.isEmpty())
         return fail(ErrorKind::Usage,
                     TlsText::tr("the CA certificate of cluster %1 is not stored on this computer").arg(project.cluster),

@@ -15,11 +15,31 @@ Error cancelledBeforeRun()
     return {ErrorKind::Cancelled, WorkflowText::tr("canceled while gathering facts from the hosts"), {}, {}};
 }
 
+Project withHostsOfPeer(Project project, const std::optional<Project> &peer)
+{
+    if (!peer)
+        return project;
+    for (Host &host : project.hosts)
+        host.ssh = project.sshOf(host);
+    project.ssh = {};
+    for (const Host &host : peer->hosts)
+        project.hosts.emplace_back(host).ssh = peer->sshOf(host);
+    return project;
+}
+
 } // namespace
 
 ClusterSession::ClusterSession(Project project, Options options, Transports open)
-    : project_(std::move(project)), options_(std::move(options)), transports_(std::move(open))
+    : project_(std::move(project)),
+      options_(std::move(options)),
+      withPeer_(withHostsOfPeer(project_, options_.peer)),
+      transports_(std::move(open))
 {}
+
+const Project &ClusterSession::projectOf(const QString &host) const
+{
+    return options_.peer && project_.findHost(host) == nullptr ? *options_.peer : project_;
+}
 
 Transports ClusterSession::reachable() const
 {
@@ -37,7 +57,7 @@ void ClusterSession::notify(const QString &text) const
 
 Project ClusterSession::projectWith(const std::function<bool(const QString &host)> &isIncluded) const
 {
-    Project part = project_;
+    Project part = withPeer_;
     std::erase_if(part.hosts, [&](const Host &host) { return !isIncluded(host.name); });
     return part;
 }
@@ -74,7 +94,7 @@ Result<Survey> ClusterSession::gather(const std::function<Survey(const Project &
         found = ask(asked);
     if (stop.stop_requested())
         return fail(cancelledBeforeRun());
-    for (const Host &host : project_.hosts) {
+    for (const Host &host : withPeer_.hosts) {
         if (found.facts.contains(host.name))
             failures_.remove(host.name);
         else if (asked.findHost(host.name) == nullptr)
@@ -106,8 +126,9 @@ ClusterFacts ClusterSession::poll(const std::stop_token &stop)
 {
     const Project asked =
         projectWith([this](const QString &host) { return transports_.contains(host) && !failedRecently(host); });
-    const SurveyOptions services{
-        .request = [this](const Project &, const Host &host) { return watchRequest(project_, host, Look::Services); }};
+    const SurveyOptions services{.request = [this](const Project &, const Host &host) {
+        return watchRequest(projectOf(host.name), host, Look::Services);
+    }};
     const Survey found = howdah::survey(asked, options_.connect, transports_, services, {}, stop);
     for (auto failure = found.failures.cbegin(); failure != found.failures.cend(); ++failure) {
         if (failure->kind == ErrorKind::Connect || failure->kind == ErrorKind::Timeout)
@@ -130,7 +151,7 @@ Result<> ClusterSession::lock(const QString &task, const QString &activity, bool
     if (stop.stop_requested())
         return fail(cancelledBeforeRun());
     transports_.insert(reached.transports);
-    for (const Host &host : project_.hosts) {
+    for (const Host &host : withPeer_.hosts) {
         if (reached.failures.contains(host.name))
             failures_.insert(host.name, {reached.failures.value(host.name), Clock::now()});
         else if (transports_.contains(host.name))
@@ -140,9 +161,10 @@ Result<> ClusterSession::lock(const QString &task, const QString &activity, bool
     }
     if (const Result<Survey> all = requireAllHosts(project_, reached); allHosts && !all)
         return fail(all.error());
-    Result<RunLock> taken = RunLock::take(
-        transports_, task, stop, options_.notify,
-        {.names = runLockNames(project_, allHosts || deploys), .activity = project_.cluster + u' ' + activity});
+    QMap<QString, QStringList> names = runLockNames(project_, allHosts || deploys);
+    names.insert(runLockNames(options_.peer.value_or(Project()), allHosts || deploys));
+    Result<RunLock> taken = RunLock::take(transports_, task, stop, options_.notify,
+                                          {.names = names, .activity = project_.cluster + u' ' + activity});
     if (!taken)
         return fail(taken.error());
     lock_.emplace(std::move(*taken));

@@ -16,12 +16,15 @@ public:
         /// Progress outside the steps of a plan. `host` is empty for the cluster as a whole. May be called from any thread.
         std::function<void(const QString &host, const QString &text)> notify{};
         QString projectFile = QStringLiteral("PROJECT"); ///< for hints that quote a command
+        std::optional<Project> peer{}; ///< the other site, whose hosts are then surveyed and locked too
     };
 
     /// `open`: connections of an earlier session, to be used again.
     ClusterSession(Project project, Options options, Transports open = {});
 
     [[nodiscard]] const Project &project() const { return project_; }
+    /// project(), or Options::peer for one of its hosts.
+    [[nodiscard]] const Project &projectOf(const QString &host) const;
     [[nodiscard]] const Options &options() const { return options_; }
     [[nodiscard]] const Transports &transports() const { return transports_; }
     /// transports(), without the hosts that have stopped answering.
@@ -62,6 +65,7 @@ private:
 
     const Project project_;
     const Options options_;
+    const Project withPeer_; ///< project_ with the hosts of both sites
     Transports transports_;
     QMap<QString, Failure> failures_;
     std::optional<RunLock> lock_;

@@ -9,6 +9,7 @@
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
 #include "core/workflow/alerting/run_silence.h"
+#include "core/workflow/site/site_view.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -234,6 +235,10 @@ Prepared planWorkflow(const Workflow &workflow, Snapshot snapshot)
 {
     Plan plan = workflow.plan(snapshot);
     OperationForecast forecast = workflow.forecast(snapshot, plan);
+    if (const std::optional<Error> refused = refusalAtStandbySite(workflow.info(snapshot.project), snapshot)) {
+        plan = {{}, {*refused}};
+        forecast = {.title = forecast.title, .effects = {}, .refused = refused};
+    }
     forecast.effects += silenceEffects(silenceFor(workflow, snapshot, plan));
     return {std::move(snapshot), std::move(plan), std::move(forecast)};
 }

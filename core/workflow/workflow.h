@@ -69,6 +69,8 @@ public:
     virtual ~Workflow() = default;
 
     [[nodiscard]] virtual WorkflowInfo info(const Project &project) const = 0;
+    /// For ClusterSession::Options::peer, if the workflow changes both sites.
+    [[nodiscard]] virtual std::optional<Project> peerSite() const { return std::nullopt; }
     /// Gathers the facts that plan() needs.
     [[nodiscard]] virtual Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const = 0;
     /// Once, before the first plan: makes the choices that a second plan must not make differently, such as new passwords.

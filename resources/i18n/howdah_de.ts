@@ -2884,10 +2884,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Replikations-Slot %1 von Datenbank %2 wird zurückgehalten.</translation>
     </message>
     <message>
-        <source>after a restore, upgrade or rollback, its consumer would have skipped rows without an error</source>
-        <translation>nach einer Wiederherstellung, einem Upgrade oder dem Zurückrollen hätte sein Konsument ohne Fehlermeldung Zeilen übersprungen</translation>
-    </message>
-    <message>
         <source>Reset the consumer, and then run howdahctl release-slots PROJECT %1.</source>
         <translation>Setzen Sie den Konsumenten zurück und führen Sie dann howdahctl release-slots PROJECT %1 aus.</translation>
     </message>
@@ -3114,6 +3110,98 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Check the source and the leader&apos;s log. If the slot is lost, run howdahctl migrate PROJECT start --replace, or abort the migration.</source>
         <translation>Prüfen Sie die Quelle und das Log des Leaders. Ist der Slot verloren, führen Sie howdahctl migrate PROJECT start --replace aus, oder brechen Sie die Migration ab.</translation>
+    </message>
+    <message>
+        <source>after a restore, upgrade, rollback or site promotion, its consumer would have skipped rows without an error</source>
+        <translation>nach einer Wiederherstellung, einem Upgrade, dem Zurückrollen oder der Beförderung eines Standorts hätte sein Konsument ohne Fehlermeldung Zeilen übersprungen</translation>
+    </message>
+    <message>
+        <source>%1 is fenced and accepts no writes, because %2 has been promoted.</source>
+        <translation>%1 ist isoliert und nimmt keine Schreibzugriffe an, weil %2 befördert wurde.</translation>
+    </message>
+    <message>
+        <source>%1 no longer follows %2, so there is no standby site.</source>
+        <translation>%1 folgt %2 nicht mehr; es gibt daher keinen Standby-Standort.</translation>
+    </message>
+    <message>
+        <source>their data has diverged in a promotion, a restore or a major upgrade</source>
+        <translation>ihre Daten sind durch eine Beförderung, eine Wiederherstellung oder ein Major-Upgrade divergiert</translation>
+    </message>
+    <message>
+        <source>The standby site %1 is not streaming from %2.</source>
+        <translation>Der Standby-Standort %1 streamt nicht von %2.</translation>
+    </message>
+    <message>
+        <source>no member of %1 is responding</source>
+        <translation>kein Mitglied von %1 antwortet</translation>
+    </message>
+    <message>
+        <source>%1 has no leader</source>
+        <translation>%1 hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>it receives only archived WAL, or nothing</source>
+        <translation>er erhält nur archiviertes WAL oder gar keines</translation>
+    </message>
+    <message>
+        <source>Check %1. Only if it is lost, promote this site with howdahctl site PROJECT promote.</source>
+        <translation>Prüfen Sie %1. Nur wenn er verloren ist, befördern Sie diesen Standort mit howdahctl site PROJECT promote.</translation>
+    </message>
+    <message>
+        <source>Check the network between the sites, and the log of the standby leader.</source>
+        <translation>Prüfen Sie das Netzwerk zwischen den Standorten und das Log des Standby-Leaders.</translation>
+    </message>
+    <message>
+        <source>Both %1 and %2 accept writes.</source>
+        <translation>Sowohl %1 als auch %2 nehmen Schreibzugriffe an.</translation>
+    </message>
+    <message>
+        <source>Stop the clients of the site that should be the standby, and its members. See Standby site in the manual.</source>
+        <translation>Stoppen Sie die Clients und die Mitglieder des Standorts, der Standby sein sollte. Siehe „Standby site“ im Handbuch.</translation>
+    </message>
+    <message>
+        <source>%1 is read-only, because it cannot confirm that it is still the primary site.</source>
+        <translation>%1 ist schreibgeschützt, weil er nicht bestätigen kann, dass er noch der Primärstandort ist.</translation>
+    </message>
+    <message>
+        <source>all its members have rebooted, and %1 does not respond as a standby site</source>
+        <translation>alle seine Mitglieder wurden neu gestartet, und %1 antwortet nicht als Standby-Standort</translation>
+    </message>
+    <message>
+        <source>Restore the connection to %1. If you know that nobody has promoted it, run howdahctl site PROJECT release.</source>
+        <translation>Stellen Sie die Verbindung zu %1 wieder her. Wenn Sie wissen, dass ihn niemand befördert hat, führen Sie howdahctl site PROJECT release aus.</translation>
+    </message>
+    <message>
+        <source>A switch between %1 and %2 has not been completed.</source>
+        <translation>Ein Wechsel zwischen %1 und %2 wurde nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>Complete it, or cancel it, with howdahctl site PROJECT switch.</source>
+        <translation>Schließen Sie ihn mit howdahctl site PROJECT switch ab, oder brechen Sie ihn damit ab.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 were deployed with different hosts, users or passwords.</source>
+        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Benutzern oder Passwörtern bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>replication may fail at its next connection</source>
+        <translation>die Replikation kann bei ihrer nächsten Verbindung fehlschlagen</translation>
+    </message>
+    <message>
+        <source>Update both with howdahctl deploy PROJECT --peer FILE.</source>
+        <translation>Aktualisieren Sie beide mit howdahctl deploy PROJECT --peer FILE.</translation>
+    </message>
+    <message>
+        <source>The standby site lags by %1.</source>
+        <translation>Der Standby-Standort hat einen Rückstand von %1.</translation>
+    </message>
+    <message>
+        <source>Lag of the standby site (s)</source>
+        <translation>Rückstand des Standby-Standorts (s)</translation>
+    </message>
+    <message>
+        <source>Make %1 the standby site again with howdahctl site PROJECT rejoin.</source>
+        <translation>Machen Sie %1 mit howdahctl site PROJECT rejoin wieder zum Standby-Standort.</translation>
     </message>
 </context>
 <context>
@@ -3577,6 +3665,38 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Could not read the extensions of database %1. Add them on the PostgreSQL page.</source>
         <translation>Konnte die Erweiterungen der Datenbank %1 nicht lesen. Fügen Sie sie auf der Seite „PostgreSQL“ hinzu.</translation>
     </message>
+    <message>
+        <source>Fenced site; the primary site is %1 (%2)</source>
+        <translation>Isolierter Standort; Primärstandort ist %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Standby site of %1 (%2)</source>
+        <translation>Standby-Standort von %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Primary site; the standby site is %1 (%2)</source>
+        <translation>Primärstandort; Standby-Standort ist %1 (%2)</translation>
+    </message>
+    <message>
+        <source>Role unknown; the other site is %1 (%2)</source>
+        <translation>Rolle unbekannt; der andere Standort ist %1 (%2)</translation>
+    </message>
+    <message>
+        <source>both accept writes</source>
+        <translation>beide nehmen Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>not streaming</source>
+        <translation>kein Streaming</translation>
+    </message>
+    <message>
+        <source>lag %1</source>
+        <translation>Rückstand %1</translation>
+    </message>
+    <message>
+        <source>lag unknown</source>
+        <translation>Rückstand unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ClusterOperation</name>
@@ -3703,6 +3823,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Abort of the migration</source>
         <translation>Abbruch der Migration</translation>
+    </message>
+    <message>
+        <source>Switch of the primary site</source>
+        <translation>Wechsel des Primärstandorts</translation>
+    </message>
+    <message>
+        <source>Promotion of the site</source>
+        <translation>Beförderung des Standorts</translation>
+    </message>
+    <message>
+        <source>Release of the site</source>
+        <translation>Freigabe des Standorts</translation>
+    </message>
+    <message>
+        <source>Rebuild of the standby site</source>
+        <translation>Neuaufbau des Standby-Standorts</translation>
     </message>
 </context>
 <context>
@@ -5370,6 +5506,94 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Stop them yourself, and confirm that with --writers-stopped.</source>
         <translation>Beenden Sie sie selbst und bestätigen Sie das mit --writers-stopped.</translation>
+    </message>
+    <message>
+        <source>no running primary of %1 answers on Patroni&apos;s port</source>
+        <translation>kein laufender Primärserver von %1 antwortet auf dem Port von Patroni</translation>
+    </message>
+    <message>
+        <source>Deploy both sites with howdahctl deploy PROJECT --peer FILE. Allow the ports of PostgreSQL and Patroni between their members.</source>
+        <translation>Stellen Sie beide Standorte mit howdahctl deploy PROJECT --peer FILE bereit. Öffnen Sie die Ports von PostgreSQL und Patroni zwischen ihren Mitgliedern.</translation>
+    </message>
+    <message>
+        <source>could not open a replication connection to the primary site: %1</source>
+        <translation>konnte keine Replikationsverbindung zum Primärstandort öffnen: %1</translation>
+    </message>
+    <message>
+        <source>Deploy both sites with howdahctl deploy PROJECT --peer FILE. Behind a NAT, add the translated addresses to peer_site.networks.</source>
+        <translation>Stellen Sie beide Standorte mit howdahctl deploy PROJECT --peer FILE bereit. Fügen Sie hinter einem NAT die übersetzten Adressen zu peer_site.networks hinzu.</translation>
+    </message>
+    <message>
+        <source>%1 has been promoted, restored or upgraded, and does not admit this site</source>
+        <translation>%1 wurde befördert, wiederhergestellt oder aktualisiert und lässt diesen Standort nicht zu</translation>
+    </message>
+    <message>
+        <source>Rebuild this site with howdahctl site PROJECT rejoin.</source>
+        <translation>Bauen Sie diesen Standort mit howdahctl site PROJECT rejoin neu auf.</translation>
+    </message>
+    <message>
+        <source>the primary site runs %1, and this host has another version</source>
+        <translation>der Primärstandort verwendet %1, und dieser Host hat eine andere Version</translation>
+    </message>
+    <message>
+        <source>Use the same OS release and package source at both sites.</source>
+        <translation>Verwenden Sie an beiden Standorten dieselbe Betriebssystemversion und Paketquelle.</translation>
+    </message>
+    <message>
+        <source>could not read the archive of %1</source>
+        <translation>konnte das Archiv von %1 nicht lesen</translation>
+    </message>
+    <message>
+        <source>Give the members of each site access to the other site&apos;s repositories. Mount a shared directory at the same path.</source>
+        <translation>Geben Sie den Mitgliedern jedes Standorts Zugriff auf die Repositorys des anderen. Hängen Sie ein gemeinsames Verzeichnis unter demselben Pfad ein.</translation>
+    </message>
+    <message>
+        <source>the primary site %1 is running, so both sites would accept writes</source>
+        <translation>der Primärstandort %1 läuft, daher würden beide Standorte Schreibzugriffe annehmen</translation>
+    </message>
+    <message>
+        <source>Use howdahctl site PROJECT switch.</source>
+        <translation>Verwenden Sie howdahctl site PROJECT switch.</translation>
+    </message>
+    <message>
+        <source>%1 is the standby site</source>
+        <translation>%1 ist der Standby-Standort</translation>
+    </message>
+    <message>
+        <source>Use the project of the primary site.</source>
+        <translation>Verwenden Sie das Projekt des Primärstandorts.</translation>
+    </message>
+    <message>
+        <source>%1 has not replayed the last WAL of the primary site within 60 s</source>
+        <translation>%1 hat das letzte WAL des Primärstandorts nicht innerhalb von 60 s wiedergegeben</translation>
+    </message>
+    <message>
+        <source>Check its log, and the network between the sites.</source>
+        <translation>Prüfen Sie sein Log und das Netzwerk zwischen den Standorten.</translation>
+    </message>
+    <message>
+        <source>%1 has not begun to stream within 180 s</source>
+        <translation>%1 hat nicht innerhalb von 180 s mit dem Streaming begonnen</translation>
+    </message>
+    <message>
+        <source>%1 is no longer the leader of its site</source>
+        <translation>%1 ist nicht mehr der Leader seines Standorts</translation>
+    </message>
+    <message>
+        <source>%1 has no space for a second copy of the data</source>
+        <translation>%1 hat keinen Platz für eine zweite Kopie der Daten</translation>
+    </message>
+    <message>
+        <source>Free disk space, or delete the old data with --overwrite.</source>
+        <translation>Geben Sie Speicherplatz frei, oder löschen Sie die alten Daten mit --overwrite.</translation>
+    </message>
+    <message>
+        <source>the site stays read-only, because it cannot confirm its role</source>
+        <translation>der Standort bleibt schreibgeschützt, weil er seine Rolle nicht bestätigen kann</translation>
+    </message>
+    <message>
+        <source>Restore the connection to the other site, or use howdahctl site PROJECT release.</source>
+        <translation>Stellen Sie die Verbindung zum anderen Standort wieder her, oder verwenden Sie howdahctl site PROJECT release.</translation>
     </message>
 </context>
 <context>
@@ -9518,6 +9742,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>if a versioned bucket was emptied, read it as of an earlier time (--repo-time)</source>
         <translation>wurde ein versionierter Bucket geleert, lesen Sie ihn im Stand eines früheren Zeitpunkts (--repo-time)</translation>
     </message>
+    <message>
+        <source>this change would bypass the fence between the two sites</source>
+        <translation>diese Änderung würde die Isolierung zwischen den beiden Standorten umgehen</translation>
+    </message>
+    <message>
+        <source>Use howdahctl site PROJECT switch.</source>
+        <translation>Verwenden Sie howdahctl site PROJECT switch.</translation>
+    </message>
+    <message>
+        <source>Stop the standby site</source>
+        <translation>Standby-Standort stoppen</translation>
+    </message>
+    <message>
+        <source>it would discard its data after the recovery target</source>
+        <translation>er würde seine Daten nach dem Wiederherstellungsziel verwerfen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -12194,6 +12434,94 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Clients need another root certificate</source>
         <translation>Clients benötigen ein anderes Stammzertifikat</translation>
+    </message>
+    <message>
+        <source>a new tablespace</source>
+        <translation>ein neuer Tablespace</translation>
+    </message>
+    <message>
+        <source>Copy the primary site, and start Patroni as standby leader</source>
+        <translation>Primärstandort kopieren und Patroni als Standby-Leader starten</translation>
+    </message>
+    <message>
+        <source>the secrets lack what %1 needs from the other site, %2 (%3)</source>
+        <translation>in den Secrets fehlt, was %1 vom anderen Standort %2 benötigt (%3)</translation>
+    </message>
+    <message>
+        <source>Copy it with howdahctl deploy PROJECT --peer FILE.</source>
+        <translation>Kopieren Sie es mit howdahctl deploy PROJECT --peer FILE.</translation>
+    </message>
+    <message>
+        <source>cluster %1 is one of two sites and is not a running primary site, but its project has no peer_site</source>
+        <translation>Cluster %1 ist einer von zwei Standorten und kein laufender Primärstandort, aber sein Projekt hat kein peer_site</translation>
+    </message>
+    <message>
+        <source>Get the current project with howdahctl pull. Only a running primary site can give up its other site.</source>
+        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull. Nur ein laufender Primärstandort kann seinen anderen Standort aufgeben.</translation>
+    </message>
+    <message>
+        <source>the project has no peer_site, but the other site of cluster %1 is still running (%2)</source>
+        <translation>das Projekt hat kein peer_site, aber der andere Standort von Cluster %1 läuft noch (%2)</translation>
+    </message>
+    <message>
+        <source>Get the current project with howdahctl pull, or decommission the other site first.</source>
+        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull, oder nehmen Sie zuerst den anderen Standort außer Betrieb.</translation>
+    </message>
+    <message>
+        <source>Remove the other site</source>
+        <translation>Anderen Standort entfernen</translation>
+    </message>
+    <message>
+        <source>Allow a new standby site</source>
+        <translation>Neuen Standby-Standort zulassen</translation>
+    </message>
+    <message>
+        <source>Remove the access to the other site&apos;s repositories</source>
+        <translation>Zugriff auf die Repositorys des anderen Standorts entfernen</translation>
+    </message>
+    <message>
+        <source>removes the other site, which is no longer admitted and must not be started again</source>
+        <translation>entfernt den anderen Standort, der nicht mehr zugelassen wird und nicht wieder gestartet werden darf</translation>
+    </message>
+    <message>
+        <source>to keep it, restore the section peer_site of the project</source>
+        <translation>um ihn zu behalten, stellen Sie den Abschnitt peer_site des Projekts wieder her</translation>
+    </message>
+    <message>
+        <source>%1 would interrupt replication: the other site, %2, is unreachable or has not been updated</source>
+        <translation>%1 würde die Replikation unterbrechen: Der andere Standort %2 ist nicht erreichbar oder wurde nicht aktualisiert</translation>
+    </message>
+    <message>
+        <source>Update it first with howdahctl deploy PROJECT --peer FILE.</source>
+        <translation>Aktualisieren Sie ihn zuerst mit howdahctl deploy PROJECT --peer FILE.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no data, so it would start as the standby site of %2, but its project names another source of data</source>
+        <translation>Cluster %1 hat keine Daten und würde daher als Standby-Standort von %2 starten, aber sein Projekt nennt eine andere Datenquelle</translation>
+    </message>
+    <message>
+        <source>Remove backup.start_from_backup, backup.source and adopt. If both sites are lost, remove peer_site instead.</source>
+        <translation>Entfernen Sie backup.start_from_backup, backup.source und adopt. Wenn beide Standorte verloren sind, entfernen Sie stattdessen peer_site.</translation>
+    </message>
+    <message>
+        <source>Set up the access to the other site</source>
+        <translation>Zugriff auf den anderen Standort einrichten</translation>
+    </message>
+    <message>
+        <source>Check the primary site</source>
+        <translation>Primärstandort prüfen</translation>
+    </message>
+    <message>
+        <source>Connect to %1, and read its repository</source>
+        <translation>Mit %1 verbinden und sein Repository lesen</translation>
+    </message>
+    <message>
+        <source>updates extensions, whose new libraries the standby site %1 needs too</source>
+        <translation>aktualisiert Erweiterungen, deren neue Bibliotheken auch der Standby-Standort %1 benötigt</translation>
+    </message>
+    <message>
+        <source>update the standby site first</source>
+        <translation>aktualisieren Sie zuerst den Standby-Standort</translation>
     </message>
 </context>
 <context>
@@ -19474,6 +19802,386 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The copy continues on %1. Follow or abort it with howdahctl migrate PROJECT.</source>
         <translation>Das Kopieren geht auf %1 weiter. Verfolgen Sie es oder brechen Sie es ab mit howdahctl migrate PROJECT.</translation>
     </message>
+    <message>
+        <source>%1 cannot open a new connection to the primary site %2</source>
+        <translation>%1 kann keine neue Verbindung zum Primärstandort %2 öffnen</translation>
+    </message>
+    <message>
+        <source>Update both with howdahctl deploy PROJECT --peer FILE.</source>
+        <translation>Aktualisieren Sie beide mit howdahctl deploy PROJECT --peer FILE.</translation>
+    </message>
+    <message>
+        <source>the next step of the CA rotation</source>
+        <translation>der nächste Schritt des CA-Wechsels</translation>
+    </message>
+    <message>
+        <source>%1 is not the primary site, so it cannot change the password of a role</source>
+        <translation>%1 ist nicht der Primärstandort und kann daher das Passwort einer Rolle nicht ändern</translation>
+    </message>
+    <message>
+        <source>Run it with the project of %1.</source>
+        <translation>Führen Sie den Vorgang mit dem Projekt von %1 aus.</translation>
+    </message>
+    <message>
+        <source>could not tell whether %1 or %2 is the primary site</source>
+        <translation>konnte nicht feststellen, ob %1 oder %2 der Primärstandort ist</translation>
+    </message>
+    <message>
+        <source>Exactly one site must be a running primary. Check both with howdahctl status. A new standby site needs hosts without a cluster.</source>
+        <translation>Genau ein Standort muss ein laufender Primärstandort sein. Prüfen Sie beide mit howdahctl status. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no running leader, or was not deployed by Howdah</source>
+        <translation>Cluster %1 hat keinen laufenden Leader oder wurde nicht von Howdah bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Deploy the primary site first.</source>
+        <translation>Stellen Sie zuerst den Primärstandort bereit.</translation>
+    </message>
+    <message>
+        <source>the project of %1 would be invalid with %2 as its other site</source>
+        <translation>das Projekt von %1 wäre mit %2 als anderem Standort ungültig</translation>
+    </message>
+    <message>
+        <source>Correct the project; nothing was changed.</source>
+        <translation>Korrigieren Sie das Projekt; es wurde nichts geändert.</translation>
+    </message>
+    <message>
+        <source>the project of %1 is not that of the other site of %2</source>
+        <translation>das Projekt von %1 ist nicht das des anderen Standorts von %2</translation>
+    </message>
+    <message>
+        <source>Choose the project of %1.</source>
+        <translation>Wählen Sie das Projekt von %1.</translation>
+    </message>
+    <message>
+        <source>Create a new project for the standby site instead of copying a file.</source>
+        <translation>Erstellen Sie für den Standby-Standort ein neues Projekt, statt eine Datei zu kopieren.</translation>
+    </message>
+    <message>
+        <source>both sites have a host named %1</source>
+        <translation>beide Standorte haben einen Host namens %1</translation>
+    </message>
+    <message>
+        <source>Give each site its own hosts and host names.</source>
+        <translation>Geben Sie jedem Standort eigene Hosts und Hostnamen.</translation>
+    </message>
+    <message>
+        <source>the secrets of %1 were not found</source>
+        <translation>die Secrets von %1 wurden nicht gefunden</translation>
+    </message>
+    <message>
+        <source>Open its project once, or name its secrets file with --peer-secrets.</source>
+        <translation>Öffnen Sie sein Projekt einmal, oder geben Sie seine Secrets-Datei mit --peer-secrets an.</translation>
+    </message>
+    <message>
+        <source>both sites have the same CA, so each could use the other&apos;s etcd</source>
+        <translation>beide Standorte haben dieselbe CA, sodass jeder das etcd des anderen verwenden könnte</translation>
+    </message>
+    <message>
+        <source>Give each site its own secrets and its own security.ca_file.</source>
+        <translation>Geben Sie jedem Standort eigene Secrets und ein eigenes security.ca_file.</translation>
+    </message>
+    <message>
+        <source>After all members of %1 have rebooted at the same time, it stays read-only until it reaches the standby site, or until you release it.</source>
+        <translation>Wenn alle Mitglieder von %1 gleichzeitig neu gestartet wurden, bleibt er schreibgeschützt, bis er den Standby-Standort erreicht oder Sie ihn freigeben.</translation>
+    </message>
+    <message>
+        <source>Replication between the sites is asynchronous: a promotion after a disaster can lose the last transactions.</source>
+        <translation>Die Replikation zwischen den Standorten ist asynchron: Eine Beförderung nach einem Notfall kann die letzten Transaktionen verlieren.</translation>
+    </message>
+    <message>
+        <source>Howdah cannot fence a site that keeps running behind a network partition.</source>
+        <translation>Howdah kann keinen Standort isolieren, der hinter einer Netzwerktrennung weiterläuft.</translation>
+    </message>
+    <message>
+        <source>any transaction that %1 committed after %2, the last one that %3 has replayed</source>
+        <translation>jede Transaktion, die %1 nach %2 committet hat, der letzten, die %3 wiedergegeben hat</translation>
+    </message>
+    <message>
+        <source>any transaction of %1 that %2 has not received</source>
+        <translation>jede Transaktion von %1, die %2 nicht erhalten hat</translation>
+    </message>
+    <message>
+        <source>Howdah cannot fence %1 while it keeps running behind a network partition: it accepts writes until it can reach %2 again. Power it off, or cut it off from its clients.</source>
+        <translation>Howdah kann %1 nicht isolieren, solange er hinter einer Netzwerktrennung weiterläuft: Er nimmt Schreibzugriffe an, bis er %2 wieder erreicht. Schalten Sie ihn aus, oder trennen Sie ihn von seinen Clients.</translation>
+    </message>
+    <message>
+        <source>the primary site %1 is running, so both sites would accept writes</source>
+        <translation>der Primärstandort %1 läuft, daher würden beide Standorte Schreibzugriffe annehmen</translation>
+    </message>
+    <message>
+        <source>Use howdahctl site PROJECT switch, which loses nothing. If that is impossible, power off the primary site, or block its traffic, and try again.</source>
+        <translation>Verwenden Sie howdahctl site PROJECT switch; dabei geht nichts verloren. Wenn das nicht möglich ist, schalten Sie den Primärstandort aus oder sperren Sie seinen Netzwerkverkehr, und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Promote %1 after a disaster</source>
+        <translation>%1 nach einem Notfall befördern</translation>
+    </message>
+    <message>
+        <source>When %1 returns, it is fenced and accepts no writes. It can then rejoin as the standby site, with its own data kept.</source>
+        <translation>Wenn %1 zurückkehrt, wird er isoliert und nimmt keine Schreibzugriffe an. Er kann dann wieder Standby-Standort werden; seine eigenen Daten werden aufbewahrt.</translation>
+    </message>
+    <message>
+        <source>the primary site is %1</source>
+        <translation>Primärstandort ist %1</translation>
+    </message>
+    <message>
+        <source>This site had missed a change of the other one. Review its next deployment.</source>
+        <translation>Diesem Standort fehlte eine Änderung des anderen. Überprüfen Sie seine nächste Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>%1 is not a primary site that waits for confirmation</source>
+        <translation>%1 ist kein Primärstandort, der auf eine Bestätigung wartet</translation>
+    </message>
+    <message>
+        <source>Check it with howdahctl status. A standby site or a fenced site accepts writes only after howdahctl site PROJECT promote.</source>
+        <translation>Prüfen Sie ihn mit howdahctl status. Ein Standby-Standort oder ein isolierter Standort nimmt erst nach howdahctl site PROJECT promote Schreibzugriffe an.</translation>
+    </message>
+    <message>
+        <source>Allow the promotion of %1</source>
+        <translation>Beförderung von %1 erlauben</translation>
+    </message>
+    <message>
+        <source>every transaction that %1 commits from now on, if %2 has been promoted</source>
+        <translation>jede Transaktion, die %1 von jetzt an committet, falls %2 befördert wurde</translation>
+    </message>
+    <message>
+        <source>Let %1 accept writes</source>
+        <translation>%1 Schreibzugriffe annehmen lassen</translation>
+    </message>
+    <message>
+        <source>Continue only if you know that nobody has promoted %1. Otherwise both sites accept writes until they can reach each other.</source>
+        <translation>Fahren Sie nur fort, wenn Sie wissen, dass niemand %1 befördert hat. Sonst nehmen beide Standorte Schreibzugriffe an, bis sie einander erreichen.</translation>
+    </message>
+    <message>
+        <source>site %1 accepts writes</source>
+        <translation>Standort %1 nimmt Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>%1 cannot become the standby of %2, which is not the current primary site</source>
+        <translation>%1 kann nicht Standby von %2 werden, der nicht der aktuelle Primärstandort ist</translation>
+    </message>
+    <message>
+        <source>Check both with howdahctl status, and rebuild the site that is not the primary.</source>
+        <translation>Prüfen Sie beide mit howdahctl status, und bauen Sie den Standort neu auf, der nicht der Primärstandort ist.</translation>
+    </message>
+    <message>
+        <source>etcd of %1 has no quorum</source>
+        <translation>etcd von %1 hat kein Quorum</translation>
+    </message>
+    <message>
+        <source>Start it with howdahctl recover.</source>
+        <translation>Starten Sie es mit howdahctl recover.</translation>
+    </message>
+    <message>
+        <source>Check the disk space</source>
+        <translation>Speicherplatz prüfen</translation>
+    </message>
+    <message>
+        <source>Stop %1, and delete its data</source>
+        <translation>%1 stoppen und seine Daten löschen</translation>
+    </message>
+    <message>
+        <source>Stop %1, and rename its data</source>
+        <translation>%1 stoppen und seine Daten umbenennen</translation>
+    </message>
+    <message>
+        <source>the data on %1, including any transaction that %2 does not have</source>
+        <translation>die Daten auf %1, einschließlich jeder Transaktion, die %2 nicht hat</translation>
+    </message>
+    <message>
+        <source>Restart the member check</source>
+        <translation>Mitgliedsprüfung neu starten</translation>
+    </message>
+    <message>
+        <source>Remove the cluster&apos;s keys from etcd</source>
+        <translation>Schlüssel des Clusters aus etcd entfernen</translation>
+    </message>
+    <message>
+        <source>Allow %1 to follow</source>
+        <translation>%1 das Folgen erlauben</translation>
+    </message>
+    <message>
+        <source>Rebuild %1 as the standby site of %2</source>
+        <translation>%1 als Standby-Standort von %2 neu aufbauen</translation>
+    </message>
+    <message>
+        <source>%1 serves no reads until all data is copied; %2 is not interrupted</source>
+        <translation>%1 bedient keine Lesezugriffe, bis alle Daten kopiert sind; %2 wird nicht unterbrochen</translation>
+    </message>
+    <message>
+        <source>Every member keeps its present data. Open it with howdahctl copies to find transactions that the primary site lacks.</source>
+        <translation>Jedes Mitglied bewahrt seine jetzigen Daten auf. Öffnen Sie sie mit howdahctl copies, um Transaktionen zu finden, die dem Primärstandort fehlen.</translation>
+    </message>
+    <message>
+        <source>The site gets a new path in each of its repositories. Its old backups stay in %1, and no longer expire.</source>
+        <translation>Der Standort erhält in jedem seiner Repositorys einen neuen Pfad. Seine alten Backups bleiben in %1 und laufen nicht mehr ab.</translation>
+    </message>
+    <message>
+        <source>Both sites are deployed afterwards.</source>
+        <translation>Danach werden beide Standorte bereitgestellt.</translation>
+    </message>
+    <message>
+        <source>site %1 already follows %2</source>
+        <translation>Standort %1 folgt %2 bereits</translation>
+    </message>
+    <message>
+        <source>site %1 is ready to be copied from %2</source>
+        <translation>Standort %1 ist bereit, von %2 kopiert zu werden</translation>
+    </message>
+    <message>
+        <source>a planned switch needs both sites, but %1 is not responding</source>
+        <translation>ein geplanter Wechsel benötigt beide Standorte, aber %1 antwortet nicht</translation>
+    </message>
+    <message>
+        <source>If the primary site is lost, promote the standby site with howdahctl site PROJECT promote.</source>
+        <translation>Wenn der Primärstandort verloren ist, befördern Sie den Standby-Standort mit howdahctl site PROJECT promote.</translation>
+    </message>
+    <message>
+        <source>the data of %1 and %2 has diverged</source>
+        <translation>die Daten von %1 und %2 sind divergiert</translation>
+    </message>
+    <message>
+        <source>Rebuild the standby site with howdahctl site PROJECT rejoin.</source>
+        <translation>Bauen Sie den Standby-Standort mit howdahctl site PROJECT rejoin neu auf.</translation>
+    </message>
+    <message>
+        <source>Check both with howdahctl status.</source>
+        <translation>Prüfen Sie beide mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>automatic failover is paused at %1</source>
+        <translation>das automatische Failover ist bei %1 pausiert</translation>
+    </message>
+    <message>
+        <source>Resume it with howdahctl resume.</source>
+        <translation>Setzen Sie es mit howdahctl resume fort.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 were deployed with different hosts, users or passwords</source>
+        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Benutzern oder Passwörtern bereitgestellt</translation>
+    </message>
+    <message>
+        <source>%1 is not streaming from %2, or lags by more than %3</source>
+        <translation>%1 streamt nicht von %2 oder hat mehr als %3 Rückstand</translation>
+    </message>
+    <message>
+        <source>Wait until it has caught up; howdahctl status shows its lag.</source>
+        <translation>Warten Sie, bis er aufgeholt hat; howdahctl status zeigt seinen Rückstand.</translation>
+    </message>
+    <message>
+        <source>Wait for a running backup, and run a checkpoint</source>
+        <translation>Auf ein laufendes Backup warten und einen Checkpoint ausführen</translation>
+    </message>
+    <message>
+        <source>Demote %1; downtime starts</source>
+        <translation>%1 herabstufen; die Ausfallzeit beginnt</translation>
+    </message>
+    <message>
+        <source>Wait until %1 has replayed all WAL</source>
+        <translation>Warten, bis %1 das gesamte WAL wiedergegeben hat</translation>
+    </message>
+    <message>
+        <source>Start %1 as the standby site</source>
+        <translation>%1 als Standby-Standort starten</translation>
+    </message>
+    <message>
+        <source>Disconnect the pooler&apos;s clients</source>
+        <translation>Clients des Poolers trennen</translation>
+    </message>
+    <message>
+        <source>Wait until %1 follows %2</source>
+        <translation>Warten, bis %1 %2 folgt</translation>
+    </message>
+    <message>
+        <source>Record the end of the switch</source>
+        <translation>Ende des Wechsels vermerken</translation>
+    </message>
+    <message>
+        <source>Start %1 as the primary site again</source>
+        <translation>%1 wieder als Primärstandort starten</translation>
+    </message>
+    <message>
+        <source>Make %1 the primary site</source>
+        <translation>%1 zum Primärstandort machen</translation>
+    </message>
+    <message>
+        <source>The interrupted switch is canceled. No transaction is lost.</source>
+        <translation>Der unterbrochene Wechsel wird abgebrochen. Keine Transaktion geht verloren.</translation>
+    </message>
+    <message>
+        <source>An interrupted switch is completed.</source>
+        <translation>Ein unterbrochener Wechsel wird abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>%1 becomes the standby site, without a new base backup. No transaction is lost.</source>
+        <translation>%1 wird ohne neue Basissicherung zum Standby-Standort. Keine Transaktion geht verloren.</translation>
+    </message>
+    <message>
+        <source>Writes stop for about 10 to 20 s, and all clients are disconnected</source>
+        <translation>Schreibzugriffe ruhen etwa 10 bis 20 s, und alle Clients werden getrennt</translation>
+    </message>
+    <message>
+        <source>Clients find the new primary site only if their connection strings name both sites.</source>
+        <translation>Clients finden den neuen Primärstandort nur, wenn ihre Verbindungszeichenketten beide Standorte nennen.</translation>
+    </message>
+    <message>
+        <source>The switch was canceled, and the primary site is unchanged.</source>
+        <translation>Der Wechsel wurde abgebrochen, und der Primärstandort ist unverändert.</translation>
+    </message>
+    <message>
+        <source>Run howdahctl site PROJECT switch again to complete the switch.</source>
+        <translation>Führen Sie howdahctl site PROJECT switch erneut aus, um den Wechsel abzuschließen.</translation>
+    </message>
+    <message>
+        <source>the primary site is %1, and the standby site is %2</source>
+        <translation>Primärstandort ist %1, und Standby-Standort ist %2</translation>
+    </message>
+    <message>
+        <source>%1 has been promoted, but not every member follows it</source>
+        <translation>%1 wurde befördert, aber nicht jedes Mitglied folgt ihm</translation>
+    </message>
+    <message>
+        <source>site %1 has no leader that Howdah can reach</source>
+        <translation>Standort %1 hat keinen Leader, den Howdah erreichen kann</translation>
+    </message>
+    <message>
+        <source>Find the cause with howdahctl status, or start the site with howdahctl recover.</source>
+        <translation>Finden Sie die Ursache mit howdahctl status, oder starten Sie den Standort mit howdahctl recover.</translation>
+    </message>
+    <message>
+        <source>%1 is the standby site, and this operation needs the primary site</source>
+        <translation>%1 ist der Standby-Standort, und dieser Vorgang benötigt den Primärstandort</translation>
+    </message>
+    <message>
+        <source>The standby site %1 stops following, and keeps its data. There is no standby until you rebuild it with howdahctl site PROJECT rejoin, which copies all data.</source>
+        <translation>Der Standby-Standort %1 folgt nicht mehr und behält seine Daten. Es gibt keinen Standby, bis Sie ihn mit howdahctl site PROJECT rejoin neu aufbauen; dabei werden alle Daten kopiert.</translation>
+    </message>
+    <message>
+        <source>Promote %1, and start a full backup</source>
+        <translation>%1 befördern und ein vollständiges Backup starten</translation>
+    </message>
+    <message>
+        <source>%1 takes a full backup at once. Until it ends, the site has no point-in-time recovery.</source>
+        <translation>%1 erstellt sofort ein vollständiges Backup. Bis zu dessen Ende hat der Standort keine Point-in-Time-Recovery.</translation>
+    </message>
+    <message>
+        <source>Unlogged tables are empty at the promoted site. Logical replication slots are not copied, so their subscribers must be resynchronized.</source>
+        <translation>Ungeloggte Tabellen sind am beförderten Standort leer. Logische Replikations-Slots werden nicht kopiert; ihre Subskribenten müssen daher neu synchronisiert werden.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no other site</source>
+        <translation>Cluster %1 hat keinen anderen Standort</translation>
+    </message>
+    <message>
+        <source>Add a standby site with howdahctl site PROJECT add.</source>
+        <translation>Fügen Sie mit howdahctl site PROJECT add einen Standby-Standort hinzu.</translation>
+    </message>
+    <message>
+        <source>Stop the standby site</source>
+        <translation>Standby-Standort stoppen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -21365,6 +22073,70 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Enable TLS, or set security.certificates to cluster.</source>
         <translation>Schalten Sie TLS ein, oder setzen Sie security.certificates auf cluster.</translation>
     </message>
+    <message>
+        <source>Copy the section from the other site&apos;s project again, with deploy --peer.</source>
+        <translation>Kopieren Sie den Abschnitt mit deploy --peer erneut aus dem Projekt des anderen Standorts.</translation>
+    </message>
+    <message>
+        <source>the other site has no PostgreSQL host</source>
+        <translation>der andere Standort hat keinen PostgreSQL-Host</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; at &quot;%2&quot; is not a valid host</source>
+        <translation>„%1“ unter „%2“ ist kein gültiger Host</translation>
+    </message>
+    <message>
+        <source>%1 of the other site has a host name, which a firewall cannot admit</source>
+        <translation>%1 am anderen Standort hat einen Hostnamen, den eine Firewall nicht zulassen kann</translation>
+    </message>
+    <message>
+        <source>List the addresses or networks of the other site&apos;s members.</source>
+        <translation>Geben Sie die Adressen oder Netzwerke der Mitglieder des anderen Standorts an.</translation>
+    </message>
+    <message>
+        <source>%1 is also a host of %2</source>
+        <translation>%1 ist auch ein Host von %2</translation>
+    </message>
+    <message>
+        <source>Give each site its own hosts and host names.</source>
+        <translation>Geben Sie jedem Standort eigene Hosts und Hostnamen.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not an IP address or a network</source>
+        <translation>„%1“ ist weder eine IP-Adresse noch ein Netzwerk</translation>
+    </message>
+    <message>
+        <source>Write it as 192.0.2.0/24.</source>
+        <translation>Schreiben Sie es wie 192.0.2.0/24.</translation>
+    </message>
+    <message>
+        <source>Give each site its own virtual IP address.</source>
+        <translation>Geben Sie jedem Standort eine eigene virtuelle IP-Adresse.</translation>
+    </message>
+    <message>
+        <source>Specify the cluster that created the tablespaces.</source>
+        <translation>Geben Sie den Cluster an, der die Tablespaces erstellt hat.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; cannot be the name of the other site</source>
+        <translation>„%1“ kann nicht der Name des anderen Standorts sein</translation>
+    </message>
+    <message>
+        <source>Give each site its own cluster name.</source>
+        <translation>Geben Sie jedem Standort einen eigenen Clusternamen.</translation>
+    </message>
+    <message>
+        <source>Each site needs a backup repository: a standby that falls behind reads it.</source>
+        <translation>Jeder Standort benötigt ein Backup-Repository: Ein Standby, der zurückfällt, liest daraus.</translation>
+    </message>
+    <message>
+        <source>this site has no repository</source>
+        <translation>dieser Standort hat kein Repository</translation>
+    </message>
+    <message>
+        <source>the other site has no repository</source>
+        <translation>der andere Standort hat kein Repository</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -21595,6 +22367,29 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Record statements</source>
         <translation>Anweisungen aufzeichnen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::AddSiteDialog</name>
+    <message>
+        <source>Add standby site</source>
+        <translation>Standby-Standort hinzufügen</translation>
+    </message>
+    <message>
+        <source>&amp;Enter its hosts</source>
+        <translation>Hosts &amp;eingeben</translation>
+    </message>
+    <message>
+        <source>A standby site is a second cluster that follows this one and serves reads. Its project opens in a new window, where you enter its hosts, its disks and a backup repository.</source>
+        <translation>Ein Standby-Standort ist ein zweiter Cluster, der diesem folgt und Lesezugriffe bedient. Sein Projekt öffnet sich in einem neuen Fenster, in dem Sie seine Hosts, seine Festplatten und ein Backup-Repository eingeben.</translation>
+    </message>
+    <message>
+        <source>Cluster &amp;name</source>
+        <translation>Cluster&amp;name</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no backup repository</source>
+        <translation>Cluster %1 hat kein Backup-Repository</translation>
     </message>
 </context>
 <context>
@@ -23266,6 +24061,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The leader, %1, is not responding; writes may have stopped.</source>
         <translation>Der Leader %1 antwortet nicht; Schreibzugriffe sind möglicherweise unterbrochen.</translation>
+    </message>
+    <message>
+        <source>used after a promotion</source>
+        <translation>wird nach einer Beförderung verwendet</translation>
+    </message>
+    <message>
+        <source>Standby site %1</source>
+        <translation>Standby-Standort %1</translation>
+    </message>
+    <message>
+        <source>Primary site %1</source>
+        <translation>Primärstandort %1</translation>
+    </message>
+    <message>
+        <source>Other site %1</source>
+        <translation>Anderer Standort %1</translation>
     </message>
 </context>
 <context>
@@ -26585,6 +27396,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>import, move or copy data, RDS, pg_dump, new operating system</source>
         <translation>importieren, Daten umziehen oder kopieren, RDS, pg_dump, neues Betriebssystem</translation>
     </message>
+    <message>
+        <source>Sites</source>
+        <translation>Standorte</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -27958,6 +28773,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Company CA</source>
         <translation>Unternehmens-CA</translation>
+    </message>
+    <message>
+        <source>Other site</source>
+        <translation>Anderer Standort</translation>
+    </message>
+    <message>
+        <source>Further networks from which the members of a standby site or primary site connect, for example through a NAT.</source>
+        <translation>Weitere Netzwerke, aus denen sich die Mitglieder eines Standby- oder Primärstandorts verbinden, zum Beispiel über ein NAT.</translation>
+    </message>
+    <message>
+        <source>Change the networks of the other site</source>
+        <translation>Netzwerke des anderen Standorts ändern</translation>
     </message>
 </context>
 <context>
@@ -29931,6 +30758,10 @@ Nicht enthalten: %3.</translation>
         <source>%1 hosts were checked</source>
         <translation>%1 Hosts wurden geprüft</translation>
     </message>
+    <message>
+        <source>A new replication connection reached %1</source>
+        <translation>Eine neue Replikationsverbindung hat %1 erreicht</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::PurposeRow</name>
@@ -31878,6 +32709,128 @@ Nicht enthalten: %2.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::SiteFlow</name>
+    <message>
+        <source>&amp;Add standby site…</source>
+        <translation>Standby-Standort &amp;hinzufügen…</translation>
+    </message>
+    <message>
+        <source>&amp;Open the other site</source>
+        <translation>Anderen Standort ö&amp;ffnen</translation>
+    </message>
+    <message>
+        <source>&amp;Update both sites…</source>
+        <translation>Beide Standorte &amp;aktualisieren…</translation>
+    </message>
+    <message>
+        <source>&amp;Switch sites…</source>
+        <translation>Standorte &amp;wechseln…</translation>
+    </message>
+    <message>
+        <source>&amp;Promote this site after a disaster…</source>
+        <translation>Diesen Standort nach einem Notfall &amp;befördern…</translation>
+    </message>
+    <message>
+        <source>Re&amp;lease this site after a cold start…</source>
+        <translation>Diesen Standort nach einem Kaltstart frei&amp;geben…</translation>
+    </message>
+    <message>
+        <source>&amp;Rebuild the standby site…</source>
+        <translation>Standby-Standort &amp;neu aufbauen…</translation>
+    </message>
+    <message>
+        <source>Re&amp;move the other site</source>
+        <translation>Anderen Standort &amp;entfernen</translation>
+    </message>
+    <message>
+        <source>Remove the other site</source>
+        <translation>Anderen Standort entfernen</translation>
+    </message>
+    <message>
+        <source>The window is in read-only mode</source>
+        <translation>Das Fenster ist im Nur-Lesen-Modus</translation>
+    </message>
+    <message>
+        <source>This cluster already has another site</source>
+        <translation>Dieser Cluster hat bereits einen anderen Standort</translation>
+    </message>
+    <message>
+        <source>Deploy this cluster with Howdah first</source>
+        <translation>Stellen Sie diesen Cluster zuerst mit Howdah bereit</translation>
+    </message>
+    <message>
+        <source>This cluster has no other site</source>
+        <translation>Dieser Cluster hat keinen anderen Standort</translation>
+    </message>
+    <message>
+        <source>This is the primary site</source>
+        <translation>Dies ist der Primärstandort</translation>
+    </message>
+    <message>
+        <source>This is the standby site</source>
+        <translation>Dies ist der Standby-Standort</translation>
+    </message>
+    <message>
+        <source>Choose the project of %1</source>
+        <translation>Projekt von %1 wählen</translation>
+    </message>
+    <message>
+        <source>Howdah projects (*.howdah)</source>
+        <translation>Howdah-Projekte (*.howdah)</translation>
+    </message>
+    <message>
+        <source>Rebuild the standby site</source>
+        <translation>Standby-Standort neu aufbauen</translation>
+    </message>
+    <message>
+        <source>Review this site</source>
+        <translation>Diesen Standort überprüfen</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::SiteRoleDialog</name>
+    <message>
+        <source>Switch sites</source>
+        <translation>Standorte wechseln</translation>
+    </message>
+    <message>
+        <source>&amp;Switch sites</source>
+        <translation>Standorte wechse&amp;ln</translation>
+    </message>
+    <message>
+        <source>Promote this site</source>
+        <translation>Diesen Standort befördern</translation>
+    </message>
+    <message>
+        <source>&amp;Promote</source>
+        <translation>Bef&amp;ördern</translation>
+    </message>
+    <message>
+        <source>Release this site</source>
+        <translation>Diesen Standort freigeben</translation>
+    </message>
+    <message>
+        <source>&amp;Release</source>
+        <translation>&amp;Freigeben</translation>
+    </message>
+    <message>
+        <source>Rebuild the standby site</source>
+        <translation>Standby-Standort neu aufbauen</translation>
+    </message>
+    <message>
+        <source>&amp;Rebuild</source>
+        <translation>Neu au&amp;fbauen</translation>
+    </message>
+    <message>
+        <source>New pri&amp;mary site</source>
+        <translation>Neuer Pri&amp;märstandort</translation>
+    </message>
+    <message>
+        <source>&amp;Delete this site’s data instead of keeping it</source>
+        <translation>&amp;Daten dieses Standorts löschen, statt sie aufzubewahren</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::SizeField</name>
     <message>
         <source>Unit</source>
@@ -32432,6 +33385,30 @@ Nicht enthalten: %2.</translation>
         <source>Migrate databases</source>
         <translation>Datenbanken migrieren</translation>
     </message>
+    <message>
+        <source>Update both sites</source>
+        <translation>Beide Standorte aktualisieren</translation>
+    </message>
+    <message>
+        <source>Add standby site</source>
+        <translation>Standby-Standort hinzufügen</translation>
+    </message>
+    <message>
+        <source>Promote this site</source>
+        <translation>Diesen Standort befördern</translation>
+    </message>
+    <message>
+        <source>Rebuild the standby site</source>
+        <translation>Standby-Standort neu aufbauen</translation>
+    </message>
+    <message>
+        <source>Release this site</source>
+        <translation>Diesen Standort freigeben</translation>
+    </message>
+    <message>
+        <source>Switch sites</source>
+        <translation>Standorte wechseln</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::TestAlertDialog</name>
@@ -32797,6 +33774,33 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Time</source>
         <translation>Zeitpunkt</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UpdateSitesDialog</name>
+    <message>
+        <source>Update both sites</source>
+        <translation>Beide Standorte aktualisieren</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy %1</source>
+        <translation>%1 bereits&amp;tellen</translation>
+    </message>
+    <message>
+        <source>Each project gets the other site’s hosts, CA and repositories, and the standby gets the users and passwords of the primary site. This deploys the other site; deploy this one from Review.</source>
+        <translation>Jedes Projekt erhält die Hosts, die CA und die Repositorys des anderen Standorts, und der Standby erhält die Benutzer und Passwörter des Primärstandorts. Dies stellt den anderen Standort bereit; stellen Sie diesen unter „Überprüfen“ bereit.</translation>
+    </message>
+    <message>
+        <source>%1 is up to date</source>
+        <translation>%1 ist aktuell</translation>
+    </message>
+    <message>
+        <source>Querying both sites…</source>
+        <translation>Beide Standorte werden abgefragt…</translation>
+    </message>
+    <message>
+        <source>Deployment of %1</source>
+        <translation>Bereitstellung von %1</translation>
     </message>
 </context>
 <context>

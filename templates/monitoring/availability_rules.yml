@@ -14,7 +14,13 @@ groups:
   - record: howdah:host_up
     expr: max by (cluster, host) (up{{node}} or up{{patroni}} or up{{etcd}} or up{{haproxy}})
   - record: howdah:leader
-    expr: max by (cluster, host) (patroni_primary{{patroni}} == 1 and patroni_postgres_running{{patroni}} == 1)
+    expr: max by (cluster, host) ({{#two_sites}}patroni_standby_leader{{patroni}} + {{/two_sites}}patroni_primary{{patroni}} == 1 and patroni_postgres_running{{patroni}} == 1)
+{{#two_sites}}
+  - record: howdah:standby_site
+    expr: |
+      max by (cluster) (howdah_site_standby{{node}}) == 1
+      or howdah:standby_site{{own}} unless on (cluster) howdah_site_standby{{node}}
+{{/two_sites}}
   - record: howdah:quorum_lost
     expr: count by (cluster) (up{{etcd}}) unless on (cluster) etcd_server_has_leader{{etcd}} == 1
   - record: howdah:etcd_silent
@@ -29,6 +35,9 @@ groups:
       and on (cluster, host) howdah:collector_age_seconds{cluster="{{cluster}}", part="sql"} < 90
   - record: howdah:streaming_replicas
     expr: |
+{{#two_sites}}
+      sum by (cluster) (patroni_postgres_streaming{{patroni}} unless on (cluster, host) howdah:leader{{own}}) and howdah:standby_site{{own}} or
+{{/two_sites}}
       sum by (cluster) (howdah_postgres_standby_streaming{{node}} and on (cluster, host) howdah:writer{{own}})
       or howdah:streaming_replicas{{own}}
   # A member was lost while it was the leader, which a switchover never causes. The offset allows for scrapes that have not timed out yet.

@@ -3,14 +3,14 @@
 
   # Archiving and backups.
   - alert: archiving
-    expr: howdah:archiving_stopped{{own}}
+    expr: howdah:archiving_stopped{{own}}{{unless_standby}}
     for: 1m
     labels: {severity: problem}
     annotations:
       summary: "WAL archiving on [[ $labels.host ]] is failing or stalled. WAL files waiting: [[ $value ]]. These changes cannot be restored."
       next_step: "Check the repository, and the pgBackRest and PostgreSQL logs on that host. Do not delete files in pg_wal."
   - alert: archiving
-    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_seconds}}
+    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_seconds}}{{unless_standby}}
     for: 1m
     labels: {severity: warning}
     annotations:
@@ -39,7 +39,7 @@
   - alert: backup-missing
     expr: |
       max by (cluster, repo) (howdah:backup_timestamp_seconds{{own}}) == 0
-      unless on (cluster) howdah_backup_running{{node}} == 1
+      unless on (cluster) howdah_backup_running{{node}} == 1{{unless_standby}}
     for: 15m
     labels: {severity: problem}
     annotations:
@@ -47,7 +47,7 @@
       next_step: "Run howdahctl backup with --type full --repo [[ $labels.repo ]]."
 {{#backups}}
   - alert: backup-overdue
-    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="{{cluster}}", repo="{{repo}}", type="{{type}}"} > 0) > {{seconds}}
+    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="{{cluster}}", repo="{{repo}}", type="{{type}}"} > 0) > {{seconds}}{{unless_standby}}
     for: 15m
     labels: {severity: warning, repo: "{{repo}}", type: {{type}} }
     annotations:
@@ -89,7 +89,7 @@
   - alert: restore-test-overdue
     expr: |
       time() - max by (cluster, repo) (howdah_restore_test_timestamp_seconds{{node}}) > {{restore_tests}}
-      and on (cluster) time() - howdah_restore_test_scheduled_timestamp_seconds{{node}} > {{restore_tests}} < time()
+      and on (cluster) time() - howdah_restore_test_scheduled_timestamp_seconds{{node}} > {{restore_tests}} < time(){{unless_standby}}
     for: 15m
     labels: {severity: warning}
     annotations:

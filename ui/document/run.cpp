@@ -154,7 +154,12 @@ RunEnd Run::run(const ComparedPlan &compared, const Consent &consent, const std:
         for (const HostNote &note : std::exchange(notes, {}))
             pending_.events.push_back({event.time, note});
     };
-    ClusterSession session(compared.project, {connect_, knownHostsFile_, notify}, compared.transports);
+    ClusterSession session(compared.project,
+                           {.connect = connect_,
+                            .knownHostsFile = knownHostsFile_,
+                            .notify = notify,
+                            .peer = compared.workflow->peerSite()},
+                           compared.transports);
     const RunOptions options{.events = collect, .starting = starting, .window = compared.window};
     RunEnd end{runWorkflow(*compared.workflow, compared, consent, session, options, stop), {}, {}};
     const std::scoped_lock lock(mutex_);

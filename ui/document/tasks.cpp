@@ -26,6 +26,7 @@ constexpr KnownTask knownTasks[] = {
     {"copies", QT_TRANSLATE_NOOP("howdah::ui::Task", "Kept copies")},
     {"decommission", QT_TRANSLATE_NOOP("howdah::ui::Task", "Decommission cluster")},
     {"deploy", QT_TRANSLATE_NOOP("howdah::ui::Task", "Review")},
+    {"deploy --peer", QT_TRANSLATE_NOOP("howdah::ui::Task", "Update both sites")},
     {"failover", QT_TRANSLATE_NOOP("howdah::ui::Task", "Failover")},
     {"give-back", QT_TRANSLATE_NOOP("howdah::ui::Task", "Undo adoption")},
     {"logs", QT_TRANSLATE_NOOP("howdah::ui::Task", "Logs")},
@@ -44,6 +45,11 @@ constexpr KnownTask knownTasks[] = {
     {"restore", QT_TRANSLATE_NOOP("howdah::ui::Task", "Point-in-time recovery")},
     {"resume", QT_TRANSLATE_NOOP("howdah::ui::Task", "Resume failover")},
     {"rotate", QT_TRANSLATE_NOOP("howdah::ui::Task", "Rotate passwords")},
+    {"site add", QT_TRANSLATE_NOOP("howdah::ui::Task", "Add standby site")},
+    {"site promote", QT_TRANSLATE_NOOP("howdah::ui::Task", "Promote this site")},
+    {"site rejoin", QT_TRANSLATE_NOOP("howdah::ui::Task", "Rebuild the standby site")},
+    {"site release", QT_TRANSLATE_NOOP("howdah::ui::Task", "Release this site")},
+    {"site switch", QT_TRANSLATE_NOOP("howdah::ui::Task", "Switch sites")},
     {"start", QT_TRANSLATE_NOOP("howdah::ui::Task", "Start service")},
     {"status", QT_TRANSLATE_NOOP("howdah::ui::Task", "Monitor")},
     {"stop", QT_TRANSLATE_NOOP("howdah::ui::Task", "Stop service")},
@@ -66,7 +72,7 @@ std::vector<Mention> mentionsIn(const QString &text)
     static const QRegularExpression command(QStringLiteral(
         R"(howdahctl (?:(?<command>activity|failover|logs|reinit|release-slots|remove|restart|rotate|start|stop))"
         R"( PROJECT (?:--typed )?(?!--|HOST|MEMBER)(?<subject>[\w/-]+(?:\.[\w/-]+)*)(?: patroni)?|(?<other>[a-z][a-z-]+)))"
-        R"((?<options>(?: (?:PROJECT(?: (?:start|cutover|abort)\b)?|HOST|MEMBER|--(?:candidate|type|role|repo|of|to|timeline|terminate|ca|request) [\w-]+(?:\.[\w-]+)*|--[a-z-]+))*))"));
+        R"((?<options>(?: (?:PROJECT(?: (?:start|cutover|abort|add|switch|promote|release|rejoin)\b)?|HOST|MEMBER|--(?:candidate|type|role|repo|of|to|timeline|terminate|ca|request|peer) [\w-]+(?:\.[\w-]+)*|--[a-z-]+))*))"));
     std::vector<Mention> mentions;
     for (QRegularExpressionMatchIterator it = command.globalMatch(text); it.hasNext();) {
         const QRegularExpressionMatch match = it.next();

@@ -126,11 +126,18 @@ void addSettings(std::vector<ProofLine> &lines, const SettingsSeen &settings)
 std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &end)
 {
     std::vector<ProofLine> lines;
-    addService(lines, project, end);
-    if (end.status) {
+    // A standby site accepts no test write, and takes no backup.
+    const SiteStatus site = (end.status ? end.status->site : std::nullopt).value_or(SiteStatus());
+    if (site.role != SiteRole::Standby)
+        addService(lines, project, end);
+    else if (end.error || !site.detached.isEmpty() || site.peerLeader.isEmpty())
+        lines.push_back({State::Warning, siteText(site), {}});
+    else
+        lines.push_back({State::Ok, Words::tr("A new replication connection reached %1").arg(site.peer), {}});
+    if (end.status)
         addMembers(lines, *end.status);
+    if (end.status && site.role != SiteRole::Standby)
         addBackups(lines, project, *end.status);
-    }
     addPlan(lines, project, end);
     if (end.settings)
         addSettings(lines, *end.settings);

@@ -30,6 +30,9 @@ RunTimeline::RunTimeline(const Project &project, const Plan &plan) : plan_(plan)
         }
     }
     for (const Step &step : plan.steps) {
+        const bool isAtOtherSite = std::ranges::count(project.peerSite.hosts, step.host, &Host::name) > 0;
+        if (isAtOtherSite && find(step.host) == nullptr)
+            lanes_.push_back({step.host, false, 0, 0, 0, 0, {}, 0, {}, {}});
         if (Lane *lane = find(step.host))
             numbers_.insert(step.id, ++lane->planned);
     }

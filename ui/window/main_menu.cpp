@@ -251,6 +251,8 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
     QAction *settings = add(*backups, "view-calendar-day", tr("&Repository, schedule and retention"));
     connect(settings, &QAction::triggered, this, [this] { Q_EMIT stepChosen(Step::Backups); });
 
+    sites_ = addProjectMenu(tr("Sites"));
+
     QMenu *maintenance = addProjectMenu(tr("Maintenance"));
     fillMaintenance(*maintenance, workspace.document, actions);
     connect(maintenance, &QMenu::aboutToShow, &actions, &MonitorActions::update);

@@ -39,6 +39,7 @@ public:
     MainMenu(QMenuBar &bar, Workspace &workspace, MonitorActions &actions, QWidget *window);
 
     [[nodiscard]] const FileActions &file() const { return file_; }
+    [[nodiscard]] QMenu &sites() const { return *sites_; } ///< SiteFlow fills it
     /// Entries that make sense with a project alone are off without one.
     void setHasProject(bool hasProject);
     /// The page of the manual for F1 when no focused widget has a topic of its own (context_help.h).
@@ -75,6 +76,7 @@ private:
     std::function<QString()> helpPage_;
     ContextHelp *help_;
     FileActions file_;
+    QMenu *sites_ = nullptr;
     QList<QAction *> ofProject_; ///< make sense with a project alone
 };
 

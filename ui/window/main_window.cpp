@@ -14,6 +14,7 @@
 #include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/leave_flow.h"
+#include "ui/window/flows/site_flow.h"
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
@@ -112,6 +113,7 @@ MainWindow::~MainWindow()
     // The parts read from the workspace until their end, so that goes after them.
     delete takeCentralWidget();
     delete kit_;
+    delete sites_;
     delete flow_;
     delete leave_;
     delete files_;

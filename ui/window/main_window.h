@@ -26,6 +26,7 @@ class QuestionStack;
 class RecentKeeper;
 class RecentProjects;
 class SetupView;
+class SiteFlow;
 class StartPage;
 class StatusLine;
 struct Target;
@@ -54,6 +55,8 @@ public:
 Q_SIGNALS:
     void windowWanted(const QString &path);     ///< a second project
     void newProjectWanted(bool import = false); ///< another window for a project that is to be begun, or imported
+    /// A window for the other site: for its file, or without one for `project`. `secretsFile` is empty for the usual store.
+    void siteWanted(const QString &path, const howdah::Project &project, const QString &secretsFile);
     /// The local lab is up: its project is to be opened with the access that only this computer has.
     void labReady(const QString &project, const QString &secrets, const QString &knownHosts);
     void preferencesChanged(); ///< of the whole program
@@ -100,6 +103,7 @@ private:
     LeaveFlow *leave_;
     DeployFlow *flow_;
     KitFlow *kit_ = nullptr;
+    SiteFlow *sites_ = nullptr;
     BackupView *backups_ = nullptr;
     MainMenu *menu_;
     Locator *locator_;

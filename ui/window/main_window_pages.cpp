@@ -13,6 +13,7 @@
 #include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/new_logins.h"
+#include "ui/window/flows/site_flow.h"
 #include "ui/window/flows/start_flow.h"
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/main_menu.h"
@@ -33,6 +34,7 @@
 #include "ui/wizard/users/users_page.h"
 
 #include <QAction>
+#include <QDir>
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -178,6 +180,18 @@ void MainWindow::connectRuns()
     connect(flow_, &DeployFlow::hostRemoved, this, [this] { files_->save(); });
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
     connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
+
+    sites_ = new SiteFlow(*workspace_, recent_, menu_->sites(), this);
+    connect(sites_, &SiteFlow::refused, notices_, &NoticeArea::showError);
+    connect(sites_, &SiteFlow::reviewWanted, this, [this] { goTo(Step::Review); });
+    connect(sites_, &SiteFlow::otherSiteWanted, this, [this](const QString &path) {
+        Q_EMIT siteWanted(path, {}, secretsFileOfSite(path, workspace_->access().secretsFile));
+    });
+    connect(sites_, &SiteFlow::standbyWanted, this, [this](const Project &standby) {
+        const QString beside =
+            QFileInfo(workspace_->document.path()).dir().filePath(standby.cluster + QStringLiteral(".howdah"));
+        Q_EMIT siteWanted({}, standby, secretsFileOfSite(beside, workspace_->access().secretsFile));
+    });
 }
 
 /// The file must describe what is on the hosts: Monitor and every later deployment rely on it.

@@ -6,6 +6,7 @@
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/window/flows/deploy_flow.h"
+#include "ui/window/flows/site_flow.h"
 #include "ui/window/main_menu.h"
 #include "ui/window/status_line.h"
 #include "ui/wizard/setup_view.h"
@@ -58,6 +59,11 @@ void MainWindow::openTask(const Task &task)
         {u"rotate", Maintenance::RotatePasswords},    {u"update", Maintenance::Update}};
     if (const auto found = maintenance.find(task.command); found != maintenance.end()) {
         flow_->open(found->second);
+    } else if (QAction *ofSites = sites_->actionFor(task.command)) {
+        if (ofSites->isEnabled())
+            ofSites->trigger();
+        else
+            status_->say(State::Warning, QStringLiteral("%1: %2").arg(task.title, ofSites->toolTip()));
     } else if (task.command == u"remove") {
         flow_->removeHost({task.subject});
     } else if (task.command == u"field") {

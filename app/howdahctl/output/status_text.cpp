@@ -227,6 +227,8 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
                             status.paused ? QStringLiteral(", paused: no automatic failover") : QString());
     if (const std::optional<ClusterOperation> operation = operationOf(project, facts))
         text += operationText(*operation, QDateTime::currentDateTimeUtc()) + u'\n';
+    if (status.site)
+        text += siteText(*status.site) + u'\n';
     text += QStringLiteral("Members\n");
     for (const MemberStatus &member : status.members)
         text += memberLine(member);

@@ -9,11 +9,12 @@ namespace {
 
 Alert withheldSlotAlert(const LogicalSlot &slot, bool exists)
 {
-    Alert alert = alertOn(
-        {}, AlertKind::SlotWithheld, AlertLevel::Problem,
-        AlertText::tr("Replication slot %1 of database %2 is withheld.").arg(slot.name, slot.database),
-        AlertText::tr("after a restore, upgrade or rollback, its consumer would have skipped rows without an error"),
-        AlertText::tr("Reset the consumer, and then run howdahctl release-slots PROJECT %1.").arg(slot.name));
+    Alert alert =
+        alertOn({}, AlertKind::SlotWithheld, AlertLevel::Problem,
+                AlertText::tr("Replication slot %1 of database %2 is withheld.").arg(slot.name, slot.database),
+                AlertText::tr("after a restore, upgrade, rollback or site promotion, its consumer would have skipped "
+                              "rows without an error"),
+                AlertText::tr("Reset the consumer, and then run howdahctl release-slots PROJECT %1.").arg(slot.name));
     if (exists) { // recover has reverted an interrupted restore, or the consumer has created the slot
         alert.cause = AlertText::tr("it exists on the leader, but does not move to a new one");
         alert.next = AlertText::tr("Run howdahctl release-slots PROJECT %1.").arg(slot.name);

@@ -34,6 +34,7 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case ArchiveTimeline:
     case BackupMissing:
     case BackupTimer:
+    case SiteDetached:
     case RepositoryUnreadable: return OperationReach::Data;
     case NotDeployed:
     case NotInProject:
@@ -42,6 +43,7 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case QuorumWeak:
     case StoreSilent:
     case OutdatedPatroni:
+    case SiteOutdated:
     case OutdatedCode: return OperationReach::Hosts;
     default: break;
     }

@@ -93,6 +93,8 @@ void addDisks(const AlertSight &sight, std::vector<Alert> &found);
 void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< clocks, certificates, hosts not reached
 /// Adds the running or unfinished operation, and replaces the advice of the alerts in `found` that it can cause.
 void addOperation(const AlertInput &input, std::vector<Alert> &found);
+/// Adds the alerts about the two sites, and removes those in `found` that do not fit this site's role.
+void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addMigration(const AlertInput &input, std::vector<Alert> &found);
 /// A pause that goes on for long becomes a problem.
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits);

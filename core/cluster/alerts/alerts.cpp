@@ -74,6 +74,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addRestoreAlerts(sight, found);
         addRestoreTestAlerts(sight, found);
         addHostAlerts(sight, found);
+        addSiteAlerts(sight, found);
     }
     addMigration(input, found);
     addOperation(input, found);

@@ -98,7 +98,14 @@ enum class AlertKind {
     MemberCheck,
     WalBacklog,
     ConsumerDisconnected,
-    ScheduledSwitchover
+    ScheduledSwitchover,
+    SiteTwoWriters,
+    SiteUnconfirmed,
+    SiteDetached,
+    SiteSwitch,
+    SiteDisconnected,
+    SiteOutdated,
+    SiteLag
 };
 
 struct Alert {

@@ -442,6 +442,10 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
         f.warn(Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected."));
     if (operation.changes.isEmpty())
         f.refused = refusal("nothing-to-do", Words::tr("there are no changes to apply"), {});
+    else if (status.site
+             && (operation.changes.contains(u"standby_cluster") || operation.changes.contains(u"howdah_site")))
+        f.refused = refusal("site-role", Words::tr("this change would bypass the fence between the two sites"),
+                            Words::tr("Use howdahctl site PROJECT switch."));
     else if (liveSettings({}, operation.changes).quorumCommit)
         f.refused = refusedQuorumCommit(status);
     return f;

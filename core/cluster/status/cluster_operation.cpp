@@ -29,6 +29,10 @@ std::pair<QString, OperationReach> titleAndReach(const QString &kind, const QStr
         {QStringLiteral("upgrade"), {OperationWords::tr("Major upgrade"), Data}},
         {QStringLiteral("rollback"), {OperationWords::tr("Rollback of the major upgrade"), Data}},
         {QStringLiteral("restore"), {OperationWords::tr("Point-in-time recovery"), Data}},
+        {QStringLiteral("site-switch"), {OperationWords::tr("Switch of the primary site"), Data}},
+        {QStringLiteral("site-promote"), {OperationWords::tr("Promotion of the site"), Members}},
+        {QStringLiteral("site-release"), {OperationWords::tr("Release of the site"), Members}},
+        {QStringLiteral("site-rejoin"), {OperationWords::tr("Rebuild of the standby site"), Data}},
         {QStringLiteral("switchover"), {OperationWords::tr("Switchover"), Members}},
         {QStringLiteral("failover"), {OperationWords::tr("Manual failover"), Members}},
         {QStringLiteral("restart"), {OperationWords::tr("Restart of %1").arg(member), Members}},
@@ -96,7 +100,10 @@ std::optional<ClusterOperation> operationOf(const Project &project, const Cluste
     const std::optional<ClusterOperation> upgrade = unfinishedUpgradeIn(facts);
     const std::optional<ClusterOperation> deployment = unfinishedDeploymentIn(facts);
     for (const HostFacts &host : facts) {
-        const auto run = std::ranges::find(host.operations.runs, project.cluster, &RunFact::cluster);
+        const auto run = std::ranges::find_if(host.operations.runs, [&](const RunFact &one) {
+            return one.cluster == project.cluster
+                   || (one.kind == u"site-switch" && one.cluster == project.peerSite.cluster);
+        });
         if (run == host.operations.runs.end())
             continue;
         ClusterOperation operation = operationFrom(*run, true);

@@ -270,7 +270,7 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     }
     const MemberReport report = memberReport(project.cluster, facts);
     member.isStalled = report.isFenced || !report.faults.empty();
-    if (member.role == MemberRole::Leader && deniesLeading(facts))
+    if (isLeaderRole(member.role) && deniesLeading(facts))
         member.role = MemberRole::Replica;
     return member;
 }
@@ -288,7 +288,7 @@ void addMembersNotInProject(ClusterStatus &status, const Project &project, const
             continue;
         MemberStatus member = memberFrom(project, host, listed, {});
         member.inProject = false;
-        const bool isLeader = member.role == MemberRole::Leader;
+        const bool isLeader = isLeaderRole(member.role);
         if (status.store.silent && !(isLeader && status.store.failsafe && status.leader.isEmpty()))
             continue;
         if (isLeader)
@@ -464,9 +464,10 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         if (!host.has(Role::Postgres))
             continue;
         status.members.push_back(memberFrom(project, host, members, found));
-        if (status.members.back().role == MemberRole::Leader)
+        if (isLeaderRole(status.members.back().role))
             status.leader = host.name;
     }
+    status.site = siteStatus(project, facts);
     addRepositories(status, project, facts);
     addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());
     std::stable_sort(status.certificates.begin(), status.certificates.end(),

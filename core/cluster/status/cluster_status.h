@@ -5,6 +5,7 @@
 #include "core/cluster/status/logical_replication.h"
 #include "core/cluster/status/pending_setting.h"
 #include "core/cluster/status/service_status.h"
+#include "core/cluster/status/site_status.h"
 #include "core/facts/facts.h"
 #include "core/facts/member/member_role.h"
 #include "core/project/project.h"
@@ -181,6 +182,7 @@ struct ClusterStatus {
     std::vector<BackupStatus> earlierBackups{};
     LogicalReplication logical{};
     std::vector<ServiceStatus> services{};
+    std::optional<SiteStatus> site{}; ///< absent without another site
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

@@ -160,6 +160,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("healthy"), status.isHealthy()},
                        {QStringLiteral("leader"), status.leader.isEmpty() ? QJsonValue() : QJsonValue(status.leader)},
                        {QStringLiteral("paused"), status.paused},
+                       {QStringLiteral("site"), status.site ? QJsonValue(toJson(*status.site)) : QJsonValue()},
                        {QStringLiteral("members"), members},
                        {QStringLiteral("etcd"), toJson(status.etcd)},
                        {QStringLiteral("etcd_silent"), status.store.silent},

@@ -32,9 +32,15 @@ enum class MemberRole {
 /// The role that the host's own Patroni reports. It can differ from the member list in etcd.
 [[nodiscard]] MemberRole reportedRole(const HostFacts &facts);
 
+/// Also a standby leader, which accepts no writes.
+[[nodiscard]] inline bool isLeaderRole(MemberRole role)
+{
+    return role == MemberRole::Leader || role == MemberRole::StandbyLeader;
+}
+
 [[nodiscard]] inline bool saysLeader(const HostFacts &facts)
 {
-    return reportedRole(facts) == MemberRole::Leader;
+    return isLeaderRole(reportedRole(facts));
 }
 
 } // namespace howdah

@@ -3,7 +3,9 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
@@ -33,12 +35,13 @@ const std::vector<ManagedFile> &memberProgramFiles()
 {
     static const std::vector<ManagedFile> all = [] {
         std::vector<ManagedFile> files;
-        for (const char *name :
-             {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py", "member_probes.py",
-              "member_shutdown.py", "member_fence.py", "member_timelines.py", "member_check.py"})
+        for (const char *name : {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py",
+                                 "member_probes.py", "member_shutdown.py", "member_fence.py", "member_timelines.py",
+                                 "member_site.py", "site_control.py", "member_check.py"})
             files.push_back({MemberCheckNames::moduleDirectory + QStringLiteral("/") + QLatin1String(name),
                              Secret(memberFileHeader + hostScript(name).toUtf8())});
         files.push_back(memberLauncher(MemberCheckNames::walProgram, "-S ", "wal_transfer.py"));
+        files.push_back(memberLauncher(MemberCheckNames::siteProgram, "", "site_control.py"));
         files.push_back(memberLauncher(MemberCheckNames::program, "", "member_check.py"));
         return files;
     }();
@@ -61,17 +64,19 @@ QByteArray memberCheckSettings(const PlanContext &context, const Host &host)
     const QString postgres = QStringLiteral("postgres");
     const QJsonArray tls{tlsAuthorityFile(project.cluster), tlsCertificateFile(project.cluster, postgres),
                          tlsKeyFile(project.cluster, postgres)};
-    const QJsonObject settings{{"cluster", project.cluster},
-                               {"member", host.name},
-                               {"data", context.dataDirectory(host)},
-                               {"port", project.postgres.port},
-                               {"patroni_unit", context.paths.patroniUnit()},
-                               {"patroni_url", url(host, project.patroni.restPort)},
-                               {"etcd_urls", QJsonArray::fromStringList(etcd)},
-                               {"tls_files", project.security.tls ? tls : QJsonArray()},
-                               {"archives", project.backup.type != RepositoryType::None},
-                               {"self_fencing", project.patroni.selfFencing},
-                               {"state_directory", MemberCheckNames{project.cluster}.stateDirectory()}};
+    QJsonObject settings{{"cluster", project.cluster},
+                         {"member", host.name},
+                         {"data", context.dataDirectory(host)},
+                         {"port", project.postgres.port},
+                         {"patroni_unit", context.paths.patroniUnit()},
+                         {"patroni_url", url(host, project.patroni.restPort)},
+                         {"etcd_urls", QJsonArray::fromStringList(etcd)},
+                         {"tls_files", project.security.tls ? tls : QJsonArray()},
+                         {"archives", project.backup.type != RepositoryType::None},
+                         {"self_fencing", project.patroni.selfFencing},
+                         {"state_directory", MemberCheckNames{project.cluster}.stateDirectory()}};
+    if (hasPeerSite(project))
+        settings.insert(u"peer", peerSettings(project));
     return memberFileHeader + QJsonDocument(settings).toJson();
 }
 
@@ -80,7 +85,7 @@ void planMemberCheck(const PlanContext &context, const Host &host, PlanBuilder &
     const HostFacts &facts = context.factsOf(host);
     const MemberCheckNames names{context.project.cluster};
     StepBuilder step(stepId(host, "member-check"), facts, PlanText::tr("Set up the member check"));
-    step.needs(stepId(host, "packages"));
+    step.needs({stepId(host, "packages"), stepId(host, "site-files")});
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), names.cluster},
                    {QStringLiteral("patroni"), context.paths.patroniUnit()},

@@ -3,6 +3,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/resource/act.h"
 #include "core/tls/cluster_certificates.h"
@@ -18,8 +19,10 @@ namespace {
 QByteArray wantedServerTrust(const PlanContext &context)
 {
     const Secrets &secrets = context.inputs.secrets;
-    return secrets.value(QLatin1String(secret_name::authority)).reveal()
-           + companyRoots(context.project, secrets).join();
+    return secrets.value(QLatin1String(secret_name::authority)).reveal() + companyRoots(context.project, secrets).join()
+           + (hasPeerSite(context.project) ? secrets.value(secret_name::peerAuthority).reveal()
+                                                 + secrets.value(secret_name::peerCompanyRoots).reveal()
+                                           : QByteArray());
 }
 
 /// The root of what the host presents; empty for the cluster's CA. The certificate file is written last, once that is so.
@@ -167,7 +170,9 @@ bool usesServerTrust(const Project &project, const ClusterFacts &facts)
     const auto hasTrustFile = [&](const HostFacts &host) {
         return host.file(tlsServerTrustFile(project.cluster)).kind == FileKind::File;
     };
-    return usesCompanyCa(project) || (project.security.tls && std::ranges::any_of(facts, hasTrustFile));
+    return usesCompanyCa(project)
+           || (project.security.tls
+               && (project.peerSite.companyCertificates || std::ranges::any_of(facts, hasTrustFile)));
 }
 
 Secret serverTrustDuringRun(const PlanContext &context)

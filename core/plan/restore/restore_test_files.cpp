@@ -3,6 +3,7 @@
 #include "core/plan/context.h"
 #include "core/plan/restore/verified_restore.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 #include "core/render/text_template.h"
 #include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
@@ -54,6 +55,7 @@ std::vector<ManagedFile> restoreTestFiles(const Project &project, const RestoreT
     const RestoreTestNames names(project);
     TemplateValues values;
     values.text = {{QStringLiteral("cluster"), project.cluster}};
+    values.flags = {{QStringLiteral("two_sites"), hasPeerSite(project)}};
     return {{names.program(order.instance), Secret(restoreTestProgram(project, order)), QStringLiteral("root"),
              QStringLiteral("root"), 0700},
             {ClusterPaths::unitFile(names.service()),

@@ -11,6 +11,7 @@ struct MemberCheckNames {
     /// pgBackRest requires its own name in archive_command.
     static constexpr QLatin1String walProgram{"/usr/local/lib/howdah/pgbackrest-wal"};
     static constexpr QLatin1String program{"/usr/local/lib/howdah/member-check"};
+    static constexpr QLatin1String siteProgram{"/usr/local/lib/howdah/site-control"};
     static constexpr QLatin1String moduleDirectory{"/usr/local/lib/howdah/member"};
 
     [[nodiscard]] QString unit() const { return QStringLiteral("member_check_%1.service").arg(cluster); }

@@ -172,6 +172,7 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"wal_parent", &postgres.walParent},
         {"temp_parent", &postgres.tempParent},
         {"tablespaces", itemsOf(postgres.tablespaces, fieldsOf)},
+        {"tablespace_cluster", &postgres.tablespaceCluster},
         {"extensions", &postgres.extensions},
         {"postgis_exclude", &postgres.postgisExclude},
         {"databases", itemsOf(postgres.databases, fieldsOf)},
@@ -416,6 +417,27 @@ Fields fieldsOf(MonitoringSettings &monitoring)
     };
 }
 
+Fields peerHostFields(Host &host)
+{
+    return {{"name", &host.name, alwaysWritten},
+            {"address", &host.address, alwaysWritten},
+            {"roles", &host.roles, alwaysWritten}};
+}
+
+Fields fieldsOf(PeerSite &site)
+{
+    return {
+        {"cluster", &site.cluster},
+        {"id", &site.id},
+        {"hosts", itemsOf(site.hosts, peerHostFields)},
+        {"networks", &site.networks},
+        {"virtual_ip", &site.virtualIp},
+        {"company_certificates", &site.companyCertificates},
+        {"backup", locationFields(site.repository)},
+        {"second_backup", locationFields(site.secondRepository)},
+    };
+}
+
 Fields fieldsOf(AlertLimits &limits)
 {
     Fields fields;
@@ -446,6 +468,7 @@ Fields projectFields(Project &project, int &format)
         {"security", fieldsOf(project.security)},
         {"monitoring", fieldsOf(project.monitoring)},
         {"thresholds", fieldsOf(project.thresholds)},
+        {"peer_site", fieldsOf(project.peerSite)},
         {"accepted_warnings", &project.acceptedWarnings},
     };
 }

@@ -12,7 +12,10 @@ std::vector<TablespaceLocation> declaredTablespaces(const Project &project)
 {
     std::vector<TablespaceLocation> locations;
     const auto add = [&](const QString &name, const QString &parent) {
-        locations.push_back({name, parent, QStringLiteral("%1/tablespace_%2_%3").arg(parent, project.cluster, name)});
+        const QString &named = project.postgres.tablespaceCluster;
+        locations.push_back(
+            {name, parent,
+             QStringLiteral("%1/tablespace_%2_%3").arg(parent, named.isEmpty() ? project.cluster : named, name)});
     };
     for (const Tablespace &tablespace : project.postgres.tablespaces)
         add(tablespace.name, tablespace.parent);

@@ -57,6 +57,8 @@ const std::vector<AlertThreshold> &alertThresholds()
          QT_TRANSLATE_NOOP("howdah::Alerts", "Pooler paused (s)")},
         {"pooler_clients_percent", &AlertLimits::poolerClientsPercent, 1, 100,
          QT_TRANSLATE_NOOP("howdah::Alerts", "Pooler clients (%)")},
+        {"site_lag_seconds", &AlertLimits::siteLagSeconds, 10, 10'000'000,
+         QT_TRANSLATE_NOOP("howdah::Alerts", "Lag of the standby site (s)")},
     };
     return thresholds;
 }

@@ -33,6 +33,7 @@ struct AlertLimits {
     int poolerWaitLong = 15;       ///< seconds
     int poolerPausedLong = 60;     ///< seconds
     int poolerClientsPercent = 90; ///< of max_client_conn
+    int siteLagSeconds = 60;
     bool operator==(const AlertLimits &) const = default;
 };
 

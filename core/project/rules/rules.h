@@ -47,6 +47,7 @@ void checkBackup(const Project &project, Findings &findings);
 /// Where the repository is and how it is reached; not its retention or schedules.
 void checkRepositoryLocation(const Project &project, const Repository &repository, Findings &findings);
 void checkCloneSource(const Project &project, Findings &findings);
+void checkPeerSite(const Project &project, Findings &findings);
 void checkHaproxy(const Project &project, Findings &findings);
 void checkVirtualIp(const Project &project, Findings &findings);
 void checkPooler(const Project &project, Findings &findings);

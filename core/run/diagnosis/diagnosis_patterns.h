@@ -26,5 +26,6 @@ struct FailurePattern {
 [[nodiscard]] std::span<const FailurePattern> extractPatterns();
 [[nodiscard]] std::span<const FailurePattern> upgradePatterns();
 [[nodiscard]] std::span<const FailurePattern> migrationPatterns();
+[[nodiscard]] std::span<const FailurePattern> sitePatterns();
 
 } // namespace howdah

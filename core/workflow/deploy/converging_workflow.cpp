@@ -3,11 +3,32 @@
 #include "core/base/pause.h"
 #include "core/cluster/journal/served_mark.h"
 #include "core/cluster/status/await_healthy.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/workflow/deploy/verify_virtual_ip.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
+
+namespace {
+
+/// A stream that is running says nothing about the next connection, which needs the current password and CA.
+Result<> verifyStandbySite(const ClusterStatus &status, const Project &project, Transport &leader,
+                           const std::stop_token &stop)
+{
+    if (!status.site || status.site->peerLeader.isEmpty() || !status.site->detached.isEmpty())
+        return {};
+    const Result<CommandOutput> output = leader.run(siteControl(project, {QStringLiteral("check")}), stop);
+    if (!output || output->status == 0)
+        return output ? Result<>() : fail(output.error());
+    return fail(ErrorKind::NotConverged,
+                WorkflowText::tr("%1 cannot open a new connection to the primary site %2")
+                    .arg(project.cluster, status.site->peer),
+                WorkflowText::tr("Update both with howdahctl deploy PROJECT --peer FILE."),
+                QString::fromUtf8(output->err).remove(QStringLiteral("howdah-error ")).trimmed());
+}
+
+} // namespace
 
 Result<> ConvergingWorkflow::converged(const Snapshot &, const ClusterSession &, const std::stop_token &)
 {
@@ -52,14 +73,15 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
         return fail(ErrorKind::NotConverged, WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
                     WorkflowText::tr("Find the cause with howdahctl status, then deploy again."));
     markAsServed(project.id);
-    Result<> served;
-    for (const Host *balancer : project.withRole(Role::Haproxy)) {
+    const bool isStandby = status.site && status.site->role == SiteRole::Standby;
+    Result<> served = isStandby ? verifyStandbySite(status, project, *leader, stop) : Result<>();
+    for (const Host *balancer : isStandby ? std::vector<const Host *>() : project.withRole(Role::Haproxy)) {
         if (const Result<Proof> proof = proveService(project, *balancer, *leader, stop))
             result_.proofs.push_back(*proof);
         else if (served)
             served = fail(proof.error());
     }
-    if (served && hasVirtualIp(project)) {
+    if (served && !isStandby && hasVirtualIp(project)) {
         const Result<std::optional<Proof>> proof = verifyVirtualIp(project, facts, session, *leader, stop);
         if (!proof)
             return fail(proof.error());

@@ -2,8 +2,10 @@
 
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/plan/rotation.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/access/users.h"
 #include "core/project/clone/clone_source.h"
+#include "core/project/site/peer_site.h"
 #include "core/secrets/generate.h"
 #include "core/secrets/unknown_secrets.h"
 #include "core/tls/cluster_certificates.h"
@@ -58,6 +60,21 @@ void resumeRotation(const QStringList &names, Snapshot &snapshot, const ClusterS
         snapshot.inputs.secrets.remove(secret_name::replaced(name));
 }
 
+std::optional<Error> refusalForTwoSites(const SecretChanges &changes, const Snapshot &snapshot)
+{
+    const Project &project = snapshot.project;
+    if (changes.rotateAuthority)
+        return refusalOfOutdatedPeer(project, snapshot.facts, snapshot.inputs,
+                                     WorkflowText::tr("the next step of the CA rotation"));
+    const bool changesRoles = changes.saveProject || std::ranges::any_of(changes.rotate, isSharedSiteSecret);
+    if (!hasPeerSite(project) || !changesRoles || siteFactsOf(project, snapshot.facts).role == SiteRole::Primary)
+        return std::nullopt;
+    return refusal(
+        "site-is-standby",
+        WorkflowText::tr("%1 is not the primary site, so it cannot change the password of a role").arg(project.cluster),
+        WorkflowText::tr("Run it with the project of %1.").arg(project.peerSite.cluster));
+}
+
 bool isCertificateName(const QString &name)
 {
     return name.startsWith(QLatin1String("tls/"));
@@ -80,6 +97,8 @@ Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
 
 Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
 {
+    if (const std::optional<Error> refused = refusalForTwoSites(changes, snapshot))
+        return fail(*refused);
     // New certificates would hide from the plan that the secrets are out of date, and the current ones would not be revoked.
     if (changes.onlyIfDeployed || changes.renewCertificates || changes.rotateAuthority) {
         if (const std::optional<Error> outdated =

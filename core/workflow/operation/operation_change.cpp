@@ -14,15 +14,6 @@ using namespace std::chrono_literals;
 
 constexpr auto backupRunsMarker = "howdah-backup-runs";
 
-Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup)
-{
-    return serverScript(project, "prepare_switchover.sh",
-                        QStringLiteral("%1 %2\n")
-                            .arg(backupLimit.count())
-                            .arg(QLatin1String(mayCancelBackup ? "continue" : "fail")))
-        .shownAs(WorkflowText::tr("wait up to %1 s for a running backup, then CHECKPOINT").arg(backupLimit.count()));
-}
-
 QString switchoverProgress(const QString &line)
 {
     return line == QLatin1String(backupRunsMarker) ? WorkflowText::tr("waiting for a running backup to finish")
@@ -90,6 +81,15 @@ Change switchoverChange(const Switchover &switchover, const OperationContext &co
 }
 
 } // namespace
+
+Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup)
+{
+    return serverScript(project, "prepare_switchover.sh",
+                        QStringLiteral("%1 %2\n")
+                            .arg(backupLimit.count())
+                            .arg(QLatin1String(mayCancelBackup ? "continue" : "fail")))
+        .shownAs(WorkflowText::tr("wait up to %1 s for a running backup, then CHECKPOINT").arg(backupLimit.count()));
+}
 
 OperationAnswer answerOf(const Operation &operation, const Result<CommandOutput> &output)
 {

@@ -15,6 +15,9 @@ struct OperationContext {
     std::stop_token abandon{}; ///< ends the wait for the result; the operation itself continues in the cluster
 };
 
+/// Waits for a running backup on the leader, and runs a checkpoint.
+[[nodiscard]] Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup);
+
 /// Sends the request once, and waits until the cluster shows the result. A lost or unclear answer is no failure: the cluster's state decides.
 /// Runs on callFor().member. Not for a rolling restart, which is a series of these.
 [[nodiscard]] Change operationChange(const Operation &operation, const OperationContext &context);

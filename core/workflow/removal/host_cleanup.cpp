@@ -12,6 +12,7 @@
 #include "core/plan/recipes/users/ldap_files.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/layout/restore_test_names.h"
@@ -173,6 +174,8 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
 void HostCleanup::listMemberFiles()
 {
     files_ << memberServiceFiles(context_.project);
+    // No copy of them is kept, because they have the keys of the other site's repositories.
+    state_ << peerSiteFiles(context_.project);
     state_ << memberStatePaths(context_.project) << context_.paths.pgpass(context_.platformOf(host_).postgresHome);
 }
 

@@ -6,6 +6,7 @@
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/recover/etcd_commands.h"
 #include "core/workflow/restore/recovery_waits.h"
+#include "core/workflow/site/site_view.h"
 #include "core/workflow/workflow.h"
 #include "core/workflow/workflow_text.h"
 
@@ -113,6 +114,7 @@ private:
         case RecoveryAct::DisarmEtcd: return {disarmEtcd(project_)};
         case RecoveryAct::ArchiveWal: return withRepositoryBypass(project_, archiveWal(project_));
         case RecoveryAct::RestoreCopy: return {restoreCopy(project_, picture_.restore, step.directory)};
+        case RecoveryAct::StopStandbySite: return {stopStandbySite(project_)};
         case RecoveryAct::WithholdSlots: return {withholdSlots(project_)};
         case RecoveryAct::PutDataAside: return {putDataAside(project_, step.directory, stamp_)};
         case RecoveryAct::ForgetPosition: return {forgetPosition(project_)};

@@ -19,6 +19,7 @@ QString name(RecoveryAct act)
     case RecoveryAct::AwaitLeader: return QStringLiteral("await-leader");
     case RecoveryAct::ArchiveWal: return QStringLiteral("archive-wal");
     case RecoveryAct::RestoreCopy: return QStringLiteral("restore-copy");
+    case RecoveryAct::StopStandbySite: return QStringLiteral("stop-standby-site");
     case RecoveryAct::WithholdSlots: return QStringLiteral("withhold-slots");
     case RecoveryAct::PutDataAside: return QStringLiteral("put-data-aside");
     case RecoveryAct::ForgetPosition: return QStringLiteral("forget-position");

@@ -21,6 +21,7 @@ enum class RecoveryAct {
     // Of a restore alone.
     ArchiveWal,  ///< what the leader has written until now, so that the log goes beyond the moment
     RestoreCopy, ///< beside the data, which nobody touches
+    StopStandbySite,
     WithholdSlots,
     PutDataAside,   ///< renames it
     ForgetPosition, ///< Patroni's, in etcd: nobody would lead who is behind it; names no host

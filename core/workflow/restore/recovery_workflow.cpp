@@ -7,6 +7,7 @@
 #include "core/workflow/restore/point_in_time/restore_picture.h"
 #include "core/workflow/restore/recover/recovery_request.h"
 #include "core/workflow/restore/recovery_plan.h"
+#include "core/workflow/site/site_view.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QRegularExpression>
@@ -161,7 +162,7 @@ OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Pla
 {
     OperationForecast seen = picture(snapshot).forecast;
     if (restore_ && std::ranges::any_of(plan.steps, &Step::uninterruptible))
-        seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
+        seen.warn(standbySiteIsStopped(snapshot.project) + leaderStopDelays(snapshot.project, snapshot.facts));
     return seen;
 }
 
@@ -208,7 +209,10 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
     const HostFacts leader = found->facts.value(result.after.leader);
     result.timeline = leaderTimeline(result.after, found->facts);
     result.systemIdentifier = leader.control.isEmpty() ? QString() : leader.control.first().systemIdentifier;
-    return outcomeOf(result_.emplace(std::move(result)));
+    Outcome outcome = outcomeOf(result_.emplace(std::move(result)));
+    if (std::ranges::find(planned.steps, RecoveryAct::StopStandbySite, &RecoveryStep::act) != planned.steps.end())
+        outcome.details << standbySiteIsStopped(prepared.project);
+    return outcome;
 }
 
 } // namespace howdah

@@ -1,6 +1,8 @@
 #include "core/workflow/update/update.h"
 
 #include "core/plan/plan_text.h"
+#include "core/plan/site/site_recipe.h"
+#include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
 #include "core/workflow/update/host_update.h"
@@ -34,6 +36,10 @@ void planExtensions(const PlanContext &context, const QStringList &before, PlanB
         step.add(
             Act::always(PlanText::tr("Update the extensions in every database to their installed package versions"),
                         {updateExtensions(context, *member)}));
+        if (member == context.leader && hasPeerSite(context.project))
+            step.note({{PlanText::tr("updates extensions, whose new libraries the standby site %1 needs too")
+                            .arg(context.project.peerSite.cluster),
+                        PlanText::tr("update the standby site first")}});
         plan.add(std::move(step));
     }
 }
@@ -121,7 +127,7 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
         before = QStringList{step.id()};
         builder.add(std::move(step));
     }
-    if (anyPostgres || hasOldExtensions(*context))
+    if (!mayBeStandbySite(*context) && (anyPostgres || hasOldExtensions(*context)))
         planExtensions(*context, before, builder);
     Plan plan = builder.finish(redactor);
     for (const LeavingMember &member : leaving)

@@ -6,8 +6,10 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/patroni/slot_commands.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/site/peer_site.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/recovery_waits.h"
+#include "core/workflow/site/site_view.h"
 #include "core/workflow/update/update_commands.h"
 #include "core/workflow/upgrade/upgrade_commands.h"
 #include "core/workflow/workflow_text.h"
@@ -52,6 +54,7 @@ public:
     Plan upgrade(bool holdsClients)
     {
         prepare();
+        stopStandby();
         isDown_ = true;
         upgradeCopies();
         swapAndStart();
@@ -67,6 +70,7 @@ public:
         for (const QString &member : std::as_const(members_))
             add(member, "check", WorkflowText::tr("Check the data from before the upgrade"),
                 {commands_.requireRollbackData(member)});
+        stopStandby();
         commitRollback();
         stop(members_);
         swapAndStart();
@@ -138,6 +142,13 @@ private:
         Step &step = add(host, name, title, std::move(commands));
         nextStage();
         return step;
+    }
+
+    void stopStandby()
+    {
+        if (hasPeerSite(project_))
+            then(state_.leader, "stop-standby-site", WorkflowText::tr("Stop the standby site"),
+                 {stopStandbySite(project_)});
     }
 
     /// Steps are undone in reverse order, so the leader starts before the replicas.

@@ -6,6 +6,7 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/migration_status.h"
 #include "core/workflow/deploy/record_deployment.h"
+#include "core/workflow/site/site_view.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
 #include "core/workflow/upgrade/upgrade_plan.h"
 #include "core/workflow/workflow_text.h"
@@ -178,7 +179,7 @@ OperationForecast UpgradeWorkflow::forecast(const Snapshot &snapshot, const Plan
     case Course::Kind::Nothing: break;
     }
     if (course->kind == Course::Kind::Upgrade || course->kind == Course::Kind::Rollback)
-        seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
+        seen.warn(standbySiteIsStopped(snapshot.project) + leaderStopDelays(snapshot.project, snapshot.facts));
     return seen;
 }
 
@@ -244,6 +245,7 @@ Outcome UpgradeWorkflow::conclude(const Prepared &prepared, const Course &course
         outcome.details << WorkflowText::tr(
             "A recovery kit from before this run has the other version; save a new one.");
     }
+    outcome.details << standbySiteIsStopped(prepared.project);
     for (const Error &warning : order_.checked.value_or(UpgradeReport()).warnings())
         outcome.details << describe(warning);
 

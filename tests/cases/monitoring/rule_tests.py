@@ -65,7 +65,7 @@ def healthy_member(host: str) -> Series:
     leads = host == "pg1"
     found: Series = {series(service, host, "up"): 1 for service in ("patroni", "etcd")}
     found.update({patroni(host, metric): value for metric, value in dict(
-        primary=leads, replica=not leads, postgres_running=1, postgres_timeline=1, postmaster_start_time=-HOUR, is_paused=0, pending_restart=0,
+        primary=leads, standby_leader=0, replica=not leads, postgres_running=1, postgres_timeline=1, postmaster_start_time=-HOUR, is_paused=0, pending_restart=0,
         xlog_paused=0, failsafe_mode_is_active=0).items()})
     found.update({sql(host, metric): value for metric, value in dict(
         up=1, in_recovery=not leads, synchronous_standbys=leads, archive_waiting_files=0, archive_waiting_seconds=0, archive_failing=0,
@@ -445,6 +445,28 @@ def endpoint_cases() -> List[Case]:
     ]
 
 
+def site_cases() -> List[Case]:
+    def condition(name: str) -> Series:
+        return {fact("pg1", "site_condition", condition=name): 1}
+
+    standby: Series = {
+        patroni("pg1", "primary"): 0, patroni("pg1", "standby_leader"): 1, sql("pg1", "in_recovery"): 1, **on_all(lambda host: fact(host, "site_standby"), 1),
+        **on_all(lambda host: patroni(host, "postgres_streaming"), 1), **on_all(lambda host: fact(host, "backup_timestamp_seconds", repo="1", type="full"), 0),
+        **on_all(lambda host: fact(host, "backup_timestamp_seconds", repo="1", type="any"), 0)}
+    return [
+        fault("two sites write", condition("two-writers"), 0, "site-two-writers problem condition=two-writers"),
+        fault("a cold start", condition("unconfirmed"), 30, "site-unconfirmed problem condition=unconfirmed"),
+        fault("a fenced site", condition("detached"), MINUTE, "site-detached warning condition=detached"),
+        fault("an interrupted switch", condition("switching"), 2 * MINUTE, "site-switch problem condition=switching"),
+        fault("no stream", condition("disconnected"), 2 * MINUTE, "site-disconnected problem condition=disconnected"),
+        fault("a missed rotation", condition("outdated"), 30 * MINUTE, "site-outdated warning condition=outdated"),
+        fault("the standby lags", {fact("pg1", "site_lag_seconds"): 60}, MINUTE, "site-lag warning"),
+        Case("a standby site has no primary and no backups", standby, {30 * MINUTE: []}, MINUTE),
+        Case("a standby site loses a replica", since(FAULT, {patroni("pg3", "postgres_streaming"): 0}, standby),
+             {30 * MINUTE: ["replicas-missing warning"]}, MINUTE),
+    ]
+
+
 def samples(value: Value, times: range) -> str:
     values = [at(value, time) for time in times]
     return " ".join("stale" if each is None else "%.3f" % each for each in values)
@@ -473,7 +495,7 @@ def promtool_test(case: Case) -> Dict[str, object]:
 def main() -> None:
     directory = pathlib.Path(sys.argv[1])
     rules = (pathlib.Path(__file__).parent / "rules.yml").read_text()
-    cases = failover_cases() + service_cases() + backup_cases() + data_cases() + check_cases() + lasting_cases() + endpoint_cases()
+    cases = failover_cases() + service_cases() + backup_cases() + data_cases() + check_cases() + lasting_cases() + endpoint_cases() + site_cases()
     tested = {tuple(alert.split()[:2]) for case in cases for alerts in case.firing.values() for alert in alerts} | {("heartbeat", "heartbeat")}
     untested = set(re.findall(r"(?s)- alert: (\S+).*?severity: (\w+)", rules)) - tested
     if untested:

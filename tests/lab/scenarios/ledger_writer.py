@@ -1,4 +1,4 @@
-"""HOST PORT FIRST: inserts numbered rows into the table ledger, each over a new connection, for at most four hours.
+"""HOST PORT FIRST, or URI - FIRST: inserts numbered rows into the table ledger, each over a new connection, for at most four hours.
 
 Prints a line for each acknowledged row: its number, when it was sent and acknowledged, and the server's address, major version and timeline.
 A row does not wait for the previous one, and has no time limit, so a late acknowledgment from a server that hung is recorded too.
@@ -13,10 +13,12 @@ import psycopg2
 INSERT = """INSERT INTO ledger VALUES (%s) RETURNING host(inet_server_addr()), current_setting('server_version_num')::int / 10000,
     left(pg_walfile_name(pg_current_wal_lsn()), 8)"""
 
+SERVER = sys.argv[1] if sys.argv[2] == "-" else "host=%s port=%s user=app dbname=app connect_timeout=3" % (sys.argv[1], sys.argv[2])
+
 
 def insert(number):
     try:
-        connection = psycopg2.connect(host=sys.argv[1], port=sys.argv[2], user="app", dbname="app", connect_timeout=3)
+        connection = psycopg2.connect(SERVER)
     except psycopg2.Error:
         return
     try:

@@ -82,7 +82,8 @@ QStringList keysToNowhere(const QWidget &window)
 QStringList menuTitles()
 {
     QStringList titles;
-    for (const char *title : {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "Maintenance", "&Help"})
+    for (const char *title :
+         {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "Sites", "Maintenance", "&Help"})
         titles << QCoreApplication::translate("howdah::ui::MainMenu", title);
     return titles;
 }

@@ -44,12 +44,13 @@ TEST(Promises, OfTheStatus)
     pooled.lose("lb2");
     ClusterStatus upgraded = pooled.status();
     upgraded.earlierBackups = upgraded.backups;
+    upgraded.site = SiteStatus();
     upgraded.logical = {.present = {{"adhoc", "app"}},
                         .withheld = {{"cdc", "app"}},
                         .publications = {"app.sales"},
                         .subscriptions = {{"feed", "app"}}};
     expectPromised("status.txt", {toJson(upgraded), toJson(rich().status()), toJson(poor().status())},
-                   {"restore_tests[].last", "restore_tests[].last_passed"});
+                   {"restore_tests[].last", "restore_tests[].last_passed", "site"});
 }
 
 TEST(Promises, OfTheAlerts)

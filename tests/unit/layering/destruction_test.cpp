@@ -136,6 +136,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
          QStringLiteral(
              "core/workflow/upgrade/scripts/swap_version.sh"),   // within an upgrade's own copy, and pgBackRest's spool
          QStringLiteral("core/programs/howdah/upgrade/copy.py"), // likewise
+         QStringLiteral("core/workflow/site/site_rejoin.cpp"),   // only as the description of a command
          QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
@@ -172,6 +173,15 @@ TEST(Destruction, AListOfWordsIsNoHidingPlace)
 {
     EXPECT_TRUE(strangers(QStringLiteral(R"(\brm -f\b)"), {})
                     .contains(QStringLiteral("core/plan/recipes/unread_settings.cpp")));
+}
+
+// A site is emptied only by its rebuild. Unless its data is kept, that is a loss that the user confirms.
+TEST(Destruction, ASiteIsEmptiedByOneWorkflow)
+{
+    const QString rejoin = QStringLiteral("core/workflow/site/site_rejoin.cpp");
+    expectOnlyIn(QStringLiteral(R"(\bset_site_data_aside\.sh\b)"), {rejoin});
+    expectOnlyIn(QStringLiteral(R"re(siteControl\(.*"forget")re"), {rejoin});
+    expectOnlyIn(QStringLiteral("deleterange"), {QStringLiteral("core/plan/member_check/program/site_control.py")});
 }
 
 // Except the objects that the service check and a drill create for themselves, the pooler's own role and schema, and the interim database and role of a recovery.

@@ -166,7 +166,9 @@ TEST(HostScripts, tools_are_called_from_one_place)
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
     EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
+              "core/plan/member_check/program/site_control.py\n"
               "core/plan/member_check/program/wal_backlog.py\n"
+              "core/plan/member_check/program/wal_transfer.py\n"
               "core/tools/scripts/pgbackrest.sh\n"
               "templates/pgbackrest_CLUSTER@.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"

@@ -47,7 +47,7 @@ QStringList alertNames()
 
 TEST(AlertTable, HasEveryKindAndSaysWhichAlertsAreRules)
 {
-    for (int kind = 0; kind <= static_cast<int>(AlertKind::ScheduledSwitchover); ++kind)
+    for (int kind = 0; kind <= static_cast<int>(AlertKind::SiteLag); ++kind)
         EXPECT_EQ(
             std::ranges::count(alertDefinitions(), std::optional(static_cast<AlertKind>(kind)), &AlertDefinition::kind),
             1)

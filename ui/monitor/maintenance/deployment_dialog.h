@@ -26,7 +26,7 @@ protected:
     /// Adds the reductions, notes, restarts and steps of the plan.
     void describe(OperationPreview &preview) override;
     Run *start(ComparedPlan plan, const Consent &consent) override;
-    [[nodiscard]] const Project &project() const final { return workspace().document.project(); }
+    [[nodiscard]] const Project &project() const override { return workspace().document.project(); }
     /// The inputs of a deployment. The secrets come from the store, because another program may have changed it since the vault read it.
     [[nodiscard]] std::function<Result<PlanInputs>()> storedInputs() const;
 

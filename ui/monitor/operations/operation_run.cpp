@@ -33,8 +33,9 @@ OperationRun::OperationRun(Workspace &workspace)
 
 OperationRun &OperationRun::launch(Workspace &workspace, ComparedPlan reviewed, const Consent &consent)
 {
-    reviewed.inputs.secrets = workspace.vault.secrets(); // to redact the output
-    reviewed.transports.clear();                         // they may have been idle for long
+    if (!reviewed.workflow || !reviewed.workflow->info(reviewed.project).isDeployment) // that has its own
+        reviewed.inputs.secrets = workspace.vault.secrets();                           // to redact the output
+    reviewed.transports.clear(); // they may have been idle for long
     auto owned = std::make_unique<OperationRun>(workspace);
     OperationRun &run = *owned;
     run.start(std::make_shared<ComparedPlan>(std::move(reviewed)), consent);

@@ -76,7 +76,10 @@ void WorkflowDialog::planNext()
             refresh();
         });
     };
-    const ClusterSession::Options access{workspace().access().connect, workspace().access().knownHostsFile, notify};
+    const ClusterSession::Options access{.connect = workspace().access().connect,
+                                         .knownHostsFile = workspace().access().knownHostsFile,
+                                         .notify = notify,
+                                         .peer = next_->peerSite()};
     isWanted_ = true;
     notice_.clear();
     planning_.start(

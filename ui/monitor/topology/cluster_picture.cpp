@@ -28,15 +28,13 @@ constexpr qint64 expectedInterval = 5000; // milliseconds between two samples of
 Chip chipOf(const MemberView &member, MemberRole role)
 {
     if (member.leads)
-        return leaderChip(Words::tr("Leader"));
+        return leaderChip(role == MemberRole::StandbyLeader ? Words::tr("Standby leader") : Words::tr("Leader"));
     if (member.ledLast)
         return {Words::tr("last known leader"), Tone::Unknown};
     if (role == MemberRole::QuorumStandby)
         return {Words::tr("Quorum replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
     if (member.synchronous)
         return {Words::tr("Sync replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
-    if (role == MemberRole::StandbyLeader)
-        return {Words::tr("Standby leader"), Tone::Leader, std::nullopt, Glyph::Leader, true};
     if (!member.listed)
         return {Words::tr("Member"), Tone::Unknown};
     return replicaChip(Words::tr("Replica"));
@@ -284,6 +282,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     if (picture.undeployed)
         showUndeployed(picture);
     picture.repository = repositoryOf(monitor, now);
+    picture.otherSite = otherSiteOf(monitor);
     const MemberView *leader = picture.member(status.leader);
     const bool isJudged = leader != nullptr && leader->inProject && !picture.expectsOutage(leader->name);
     if (isJudged && (leader->patroniSilent || monitor.host(leader->name).isLost())) {

@@ -142,6 +142,15 @@ struct RepositoryView {
     bool operator==(const RepositoryView &) const = default;
 };
 
+/// The other of two sites, as this site's members see it.
+struct OtherSiteView {
+    State state = State::Unknown;
+    QString title; ///< "Standby site west"
+    QString link;  ///< "lag 2 s"
+    std::vector<Chip> members;
+    bool operator==(const OtherSiteView &) const = default;
+};
+
 /// Something to tell the DBA.
 struct MonitorFinding {
     State state = State::Warning;
@@ -156,6 +165,7 @@ struct ClusterPicture {
     std::vector<BalancerView> balancers;
     EtcdView etcd;
     RepositoryView repository;
+    std::optional<OtherSiteView> otherSite;
     QString leader;
     bool paused = false;
     bool nobodyReached = false;           ///< each host failed

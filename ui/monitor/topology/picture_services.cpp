@@ -220,6 +220,10 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
         return view;
     }
     view.state = State::Ok;
+    if (status.site && status.site->role == SiteRole::Standby) {
+        view.lastBackup = Words::tr("used after a promotion");
+        return view;
+    }
     if (status.backups.empty()) {
         view.state = State::Warning;
         view.problem = Words::tr("no backup yet");
@@ -240,6 +244,32 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
             continue;
         view.state = State::Problem;
         view.problem = Words::tr("%1 could not archive %2").arg(host.name, seen.facts->live->failedWal);
+    }
+    return view;
+}
+
+std::optional<OtherSiteView> otherSiteOf(const ClusterMonitor &monitor)
+{
+    const std::optional<SiteStatus> &site = monitor.status().site;
+    if (!site)
+        return std::nullopt;
+    const QString title = site->role == SiteRole::Primary   ? Words::tr("Standby site %1")
+                          : site->role == SiteRole::Standby ? Words::tr("Primary site %1")
+                                                            : Words::tr("Other site %1");
+    const bool isLagging = site->lagSeconds.value_or(0) >= monitor.project().thresholds.siteLagSeconds;
+    OtherSiteView view{!site->isReported                           ? State::Unknown
+                       : site->conditions.contains(u"two-writers") ? State::Problem
+                       : !site->conditions.isEmpty() || isLagging  ? State::Warning
+                                                                   : State::Ok,
+                       title.arg(site->peer),
+                       siteLinkText(*site),
+                       {}};
+    for (const Host &host : monitor.project().peerSite.hosts) {
+        const QString state = site->peerMembers.value(host.name);
+        if (host.name == site->peerLeader)
+            view.members.push_back(leaderChip(host.name));
+        else if (host.has(Role::Postgres))
+            view.members.push_back(servesIn(state) ? replicaChip(host.name) : stateChip(State::Unknown, host.name));
     }
     return view;
 }

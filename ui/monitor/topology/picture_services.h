@@ -11,6 +11,7 @@ namespace howdah::ui {
                                       qint64 now);
 [[nodiscard]] EtcdView etcdOf(const ClusterMonitor &monitor, qint64 now);
 [[nodiscard]] RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now);
+[[nodiscard]] std::optional<OtherSiteView> otherSiteOf(const ClusterMonitor &monitor);
 /// Why a replica that runs gets no readers from some load balancer; "" = it gets them, or nothing is known.
 [[nodiscard]] QString whyOutOfRotation(const std::vector<BalancerView> &balancers, const MemberView &member);
 

@@ -85,4 +85,39 @@ void RepositoryCard::paintInside(QPainter &painter, const Tokens &tokens)
         next(repository_.lastWal, codeFont(), tokens.text, Qt::ElideMiddle);
 }
 
+void SiteCard::setSite(const OtherSiteView &site)
+{
+    if (site != site_)
+        update();
+    site_ = site;
+    setAccessibleName(QStringList{site.title, word(site.state), site.link}.join(QStringLiteral(", ")));
+    setToolTip(accessibleName());
+}
+
+int SiteCard::heightOf()
+{
+    return 20 + std::max(QFontMetrics(nameFont()).height(), 20);
+}
+
+NodeCard::Frame SiteCard::frame(const Tokens &tokens) const
+{
+    return {site_.state == State::Ok ? tokens.strongLine : tokens.of(toneOf(site_.state)).line, 1,
+            site_.state == State::Unknown, true};
+}
+
+void SiteCard::paintInside(QPainter &painter, const Tokens &tokens)
+{
+    QRect rest = rect().adjusted(12, 10, -12, -10);
+    paintState(&painter, QRectF(rest.left(), rest.center().y() - 7, 16, 16), site_.state, tokens);
+    rest.setLeft(rest.left() + 22);
+    for (const auto &[text, font] : {std::pair{site_.title, nameFont()}, std::pair{site_.link, this->font()}}) {
+        paintText(painter, rest, text, font, tokens.text);
+        rest.setLeft(rest.left() + QFontMetrics(font).horizontalAdvance(text) + 16);
+    }
+    for (const Chip &member : site_.members) {
+        if (rest.width() > 40)
+            rest.setLeft(paintChip(&painter, rest, member, captionFont(), tokens).right() + 8);
+    }
+}
+
 } // namespace howdah::ui

@@ -34,4 +34,21 @@ private:
     RepositoryView repository_;
 };
 
+/// The other site, in one row below this one.
+class SiteCard final : public NodeCard {
+    Q_OBJECT
+
+public:
+    explicit SiteCard(QWidget *parent = nullptr) : NodeCard(parent) {}
+    void setSite(const OtherSiteView &site);
+    [[nodiscard]] static int heightOf();
+
+protected:
+    [[nodiscard]] Frame frame(const Tokens &tokens) const override;
+    void paintInside(QPainter &painter, const Tokens &tokens) override;
+
+private:
+    OtherSiteView site_;
+};
+
 } // namespace howdah::ui

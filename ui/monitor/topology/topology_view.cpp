@@ -24,6 +24,8 @@ TopologyView::TopologyView(QWidget *parent)
     setAccessibleName(tr("Cluster topology"));
     clients_ = new ClientsCard(canvas_);
     repository_ = new RepositoryCard(canvas_);
+    site_ = new SiteCard(canvas_);
+    adopt(site_, {});
     adopt(clients_, {});
     adopt(repository_, {});
 }
@@ -91,14 +93,17 @@ void TopologyView::setPicture(const ClusterPicture &picture)
         members_.at(member.name)->setMember(member, places_.compact && member.name != places_.onTop, picture_.paused);
     repository_->setRepository(picture_.repository);
     repository_->setVisible(picture_.repository.exists);
+    site_->setSite(picture_.otherSite.value_or(OtherSiteView()));
+    site_->setVisible(picture_.otherSite.has_value());
     order();
 }
 
 void TopologyView::place()
 {
     const bool hasVirtualIp = !picture_.balancers.empty() && picture_.balancers.front().virtualIp;
+    const int siteHeight = picture_.otherSite ? SiteCard::heightOf() + 6 : 0;
     const TopologyPlaces places =
-        placesFor(picture_, viewport()->size(),
+        placesFor(picture_, viewport()->size() - QSize(0, siteHeight),
                   {BalancerCard::heightOf(font(), hasVirtualIp), MemberCard::heightOf(false, font()),
                    MemberCard::lineStep(font()), MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font()),
                    TopologyLines::labelHeight()});
@@ -107,7 +112,8 @@ void TopologyView::place()
         canvas_->update();
     places_ = places;
     lines_ = lines;
-    canvas_->resize(places_.size);
+    canvas_->resize(places_.size + QSize(0, siteHeight));
+    site_->setGeometry(12, places_.size.height() - 4, places_.size.width() - 24, SiteCard::heightOf());
     clients_->setGeometry(places_.clients);
     repository_->setGeometry(places_.repository);
     for (std::size_t i = 0; i < picture_.balancers.size(); ++i) {
@@ -133,6 +139,8 @@ QList<NodeCard *> TopologyView::cards() const
         all << members_.at(name);
     if (picture_.repository.exists)
         all << repository_;
+    if (picture_.otherSite)
+        all << site_;
     return all;
 }
 
@@ -156,6 +164,7 @@ void TopologyView::select(const QString &host)
         card->setChecked(name == host);
     clients_->setChecked(false);
     repository_->setChecked(false);
+    site_->setChecked(false);
 }
 
 void TopologyView::choose(const QString &host)
@@ -163,6 +172,7 @@ void TopologyView::choose(const QString &host)
     if (host.isEmpty()) {
         clients_->setChecked(false);
         repository_->setChecked(false);
+        site_->setChecked(false);
         return;
     }
     const bool other = host != selected_;

@@ -13,6 +13,7 @@ class ClientsCard;
 class MemberCard;
 class NodeCard;
 class RepositoryCard;
+class SiteCard;
 
 /// The cluster as a graph: clients, load balancers, the leader above its replicas, the repository. What the design has stays in its place
 /// whatever answers. Tab goes through the cards, arrows to the neighbour; one of them is selected.
@@ -52,6 +53,7 @@ private:
     QWidget *canvas_;
     ClientsCard *clients_;
     RepositoryCard *repository_;
+    SiteCard *site_ = nullptr;
     std::map<QString, BalancerCard *> balancers_;
     std::map<QString, MemberCard *> members_;
     QString selected_;

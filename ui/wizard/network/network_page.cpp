@@ -208,6 +208,14 @@ void NetworkPage::addFirewall()
     bindings_->bind(
         firewall, QStringLiteral("security.firewall"), tr("Change firewall handling"),
         [](auto &project) -> auto & { return project.security.firewall; });
+    auto *networks = new QLineEdit;
+    const auto field = QStringLiteral("peer_site.networks");
+    form->addField(field, tr("Other site"), networks,
+                   tr("Further networks from which the members of a standby site or primary site connect, for example "
+                      "through a NAT."));
+    bindings_->bindWords(
+        networks, field, tr("Change the networks of the other site"),
+        [](auto &project) -> auto & { return project.peerSite.networks; });
 }
 
 void NetworkPage::addStatistics()

@@ -7,11 +7,12 @@ import threading
 import time
 from typing import Any, Callable, Dict, List
 
-from member_api import Etcd, Settings
+from member_api import Etcd, Settings, read_settings
 from member_fence import Fence, fatal_fault, lowest_eligible_lsn
 from member_probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
 from member_processes import log, read, replace_file
 from member_shutdown import ShutdownWatch
+from member_site import SiteWatch
 from member_timelines import SharedHistories, cache_archived_histories
 from wal_backlog import Wal, archive_backlog, waiting_in
 
@@ -50,6 +51,7 @@ class MemberCheck:
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
         self.fence = Fence(settings, self.state.get("fence", {}))
         self.histories = SharedHistories(Etcd(settings))
+        self.site = SiteWatch(settings, self.activity)
         self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
         self.last_unhealthy = self.last_standby = time.monotonic()
@@ -123,20 +125,24 @@ class MemberCheck:
             "consumers": sorted((self.activity.sample.get("logical") or {}).values()),
             "disconnected": self.shutdown.last,
             "backlog": self.backlog,
+            "site": self.site.report,
         }
         if state != self.state:
             replace_file(self.settings.state_directory + "/state.json", json.dumps(state))
-            replace_file(self.settings.state_directory + "/metrics.prom", metrics(state))
+            replace_file(self.settings.state_directory + "/metrics.prom", metrics(state) + self.site.metrics())
             self.state = state
 
 
 def main() -> None:
-    check = MemberCheck(Settings(**json.loads(read(sys.argv[1]).partition("\n")[2])))  # the first line is a comment
+    check = MemberCheck(read_settings(sys.argv[1]))
     for probe in (check.disks.run, check.server.run, check.activity.run):
         repeat(5, probe)
     repeat(1, check.shutdown.run)
     repeat(2, check.decide)
     repeat(1, check.write_state)
+    if check.settings.peer:
+        repeat(4, check.site.run)
+        repeat(1, check.site.answer_challenge)
     if check.settings.archives:
         repeat(2, check.note_lost_leader)
         repeat(2, check.share_histories)

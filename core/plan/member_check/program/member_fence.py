@@ -43,6 +43,10 @@ def is_leased(path: str) -> bool:
     return True
 
 
+def is_in_operation() -> bool:
+    return any(map(is_leased, glob.glob(LEASES)))
+
+
 def lowest_eligible_lsn(keys: Dict[str, Any]) -> int:
     return int(keys.get("status", {}).get("optime", 0)) - int(keys.get("config", {}).get("maximum_lag_on_failover", 1048576))
 
@@ -110,7 +114,7 @@ class Fence:
                              lambda url: request(self.settings, url)[1])
         except ConnectionError:
             return "no-etcd"
-        return found or ("operation" if any(map(is_leased, glob.glob(LEASES))) else "")
+        return found or ("operation" if is_in_operation() else "")
 
     def of_patroni_unit(self) -> List[Process]:
         return [process for process in processes() if "/%s\n" % self.settings.patroni_unit in process.file("cgroup")]

@@ -45,6 +45,23 @@ def postmaster_pid(settings: Settings) -> int:
     return int(lines[0]) if lines[1:2] == [os.path.normpath(settings.data)] else 0
 
 
+def is_unconfirmed(settings: Settings) -> bool:
+    """Patroni's pre_promote script is waiting for the other site."""
+    return Process(int(read(settings.state_directory + "/site-waiting") or 0)).is_alive()
+
+
+def connect(settings: Settings) -> Any:
+    from patroni import psycopg  # type: ignore
+
+    connection = psycopg.connect(
+        host=SOCKET_DIRECTORY, port=settings.port, user="postgres", dbname="postgres", application_name="howdah-check",
+        options="-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
+                r"-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_isolation=read\ committed "
+                "-c default_transaction_read_only=off")
+    connection.autocommit = True
+    return connection
+
+
 class DiskProbe:
     """Writes and syncs one block on each file system of the data directory. The file has no name."""
 
@@ -119,15 +136,11 @@ class ActivityProbe:
         self.sampled = self.flushed = time.monotonic()
 
     def query(self) -> Dict[str, Any]:
-        from patroni import psycopg  # type: ignore
+        from patroni import psycopg
 
         try:
             if not self.connection:
-                self.connection = psycopg.connect(
-                    host=SOCKET_DIRECTORY, port=self.settings.port, user="postgres", dbname="postgres", application_name="howdah-check",
-                    options="-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
-                            r"-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_isolation=read\ committed")
-                self.connection.autocommit = True
+                self.connection = connect(self.settings)
             with self.connection.cursor() as cursor:
                 cursor.execute(ACTIVITY_SQL)
                 return dict(cursor.fetchone()[0])
@@ -137,6 +150,10 @@ class ActivityProbe:
             self.connection = None
             return {}
 
+    def awaits_promotion(self) -> bool:
+        status, member = request(self.settings, self.settings.patroni_url + "/leader")
+        return status == 200 and member.get("role") != "standby_leader" and not is_unconfirmed(self.settings)
+
     def run(self) -> None:
         before = self.sample if self.connection else {}
         now = self.query() if self.connection or postmaster_pid(self.settings) else {}
@@ -144,7 +161,7 @@ class ActivityProbe:
             self.faults = []
             return
         found = stalls(before, now)
-        if now["standby"] and not now["streams"] and request(self.settings, self.settings.patroni_url + "/leader")[0] == 200:
+        if now["standby"] and not now["streams"] and self.awaits_promotion():
             found["promotion"] = now["startup_wait"] or ""
         if not now["standby"] and before.get("standby", True) and now["checkpointer"]:
             # A checkpointer that started during recovery ignores archive_timeout until it wakes up. This signal only wakes it.

@@ -57,6 +57,7 @@ class Wal:
     """The WAL of one data directory."""
 
     def __init__(self, stanza: str, data: str) -> None:
+        stanza, _, self.peer = stanza.partition(":")
         self.stanza, self.data, self.directory, self.segment_size = stanza, data, data + "/pg_wal", 0
         # A major upgrade changes the system identifier, and starts again with timeline 1.
         self.system = system = number_at(data + "/global/pg_control", 0)

@@ -1,7 +1,8 @@
-"""STANZA archive-push PATH | STANZA archive-get NAME PATH: PostgreSQL's archive_command and restore_command.
+"""STANZA archive-push PATH | STANZA[:PEER] archive-get NAME PATH: PostgreSQL's archive_command and restore_command.
 
 Both call pgBackRest, but keep a repository that does not respond from holding up a promotion, a start or a shutdown. The server passes a
-relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one.
+relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one. With PEER, a standby site reads the archive of the
+primary site.
 """
 
 import errno
@@ -21,6 +22,7 @@ SHUTDOWN_SECONDS = 30  # of archiving that does make progress
 ERROR_SECONDS = 10  # for which a failed download is not tried again
 MISSING_SECONDS = 4  # for which a file is not looked up again; a standby repeats its search every 5 seconds
 RESULT_SECONDS = 300  # for which a download that ended late is kept
+PEER_CONFIG = "/etc/pgbackrest-peer.conf"
 NOT_FOUND = 1
 STOP_ARCHIVER = 126  # PostgreSQL retries after lower exit codes
 
@@ -60,6 +62,8 @@ def age(path: str) -> float:
 
 def get_command(wal: Wal, name: str, path: str) -> "list[str]":
     """Before 2.59, an asynchronous archive-get can time out at a timeline switch."""
+    if wal.peer:
+        return ["pgbackrest", "--config=" + PEER_CONFIG, "--stanza=" + wal.peer, "archive-get", name, path]
     version = [int(part) for part in re.findall(rb"\d+", subprocess.check_output(["pgbackrest", "version"]))]
     return wal.pgbackrest(*([] if version >= [2, 59] else ["--no-archive-async"]), "archive-get", name, path)
 

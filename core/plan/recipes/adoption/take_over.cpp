@@ -8,6 +8,7 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/restore/start_from_backup.h"
+#include "core/project/site/peer_site.h"
 #include "core/resource/originals.h"
 #include "core/resource/packages.h"
 #include "core/secrets/stored_password.h"
@@ -279,7 +280,7 @@ void refuseUnsafeTakeOver(const PlanContext &context, PlanBuilder &plan)
     if (!isAdopted(context.project) || context.leader == nullptr)
         return;
     const Host *primary = oldPrimary(context);
-    if (primary == nullptr && !context.initialized && !startsFromBackup(context)) {
+    if (primary == nullptr && !context.initialized && !startsFromBackup(context) && !hasPeerSite(context.project)) {
         refuseEmptyStart(context.project, plan);
         return;
     }

@@ -11,6 +11,7 @@
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/required_secrets.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -94,6 +95,8 @@ QByteArray configText(const PlanContext &context, const Host &host, const Haprox
     const qint64 lag = project.haproxy.maximumReplicaLag;
     values.text.insert(QStringLiteral("lag_query"), lag > 0 ? QStringLiteral("?lag=%1").arg(lag) : QString());
     values.flags.insert(QStringLiteral("read_fallback"), project.haproxy.readFallback);
+    values.flags.insert(QStringLiteral("two_sites"), hasPeerSite(project));
+    values.flags.insert(QStringLiteral("one_site"), !hasPeerSite(project));
     if (!project.haproxy.statsUser.isEmpty()) {
         values.text.insert(QStringLiteral("stats_user"), project.haproxy.statsUser);
         values.text.insert(QStringLiteral("stats_password"), quoted(context.secret(secret_name::haproxyStats)));

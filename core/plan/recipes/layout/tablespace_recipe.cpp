@@ -2,6 +2,7 @@
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
 
@@ -63,6 +64,9 @@ void planTablespacesOn(const PlanContext &context, const Host &host, PlanBuilder
     }
     // A replica that lacks the directory stops when it replays the command.
     if (step.changes()) {
+        if (const std::optional<Error> outdated =
+                refusalOfOutdatedPeer(context.project, context.facts, context.inputs, PlanText::tr("a new tablespace")))
+            step.refuse(*outdated);
         step.needs(stepId(host, "patroni"));
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "layout"));

@@ -6,6 +6,7 @@
 #include "core/plan/recipes/company_ca_recipe.h"
 #include "core/plan/recipes/haproxy/balancer_access.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/access/user_hba.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/hba_line.h"
@@ -119,7 +120,7 @@ QStringList adoptedRules(const Project &project, const ClusterFacts &facts)
             rules << QStringLiteral("%1 replication replicator %2 scram-sha-256").arg(members, address)
                   << QStringLiteral("%1 all replicator,rewinder %2 scram-sha-256").arg(members, address);
     }
-    rules << QStringLiteral("host all rewinder all reject") << poolerRoleRules(project, facts)
+    rules << peerHbaRules(project) << QStringLiteral("host all rewinder all reject") << poolerRoleRules(project, facts)
           << rulesOfUsers(project, facts) << project.postgres.hba
           << QStringLiteral("host all postgres,replicator all reject");
     QStringList clients = project.postgres.clientNetworks;
@@ -165,6 +166,7 @@ QStringList hbaRules(const Project &project, const ClusterFacts &facts)
             rules << QStringLiteral("%1 replication replicator %2 scram-sha-256").arg(members, address)
                   << QStringLiteral("%1 all %2 %3 scram-sha-256").arg(members, roles, address);
     }
+    rules << peerHbaRules(project);
     // Only members log in as these.
     rules << QStringLiteral("host all replicator,rewinder all reject") << poolerRoleRules(project, facts);
     for (const QString &rule : project.postgres.hba) {

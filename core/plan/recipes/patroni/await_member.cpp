@@ -1,6 +1,7 @@
 #include "core/plan/recipes/patroni/await_member.h"
 
 #include "core/plan/plan_text.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/tools/host_script.h"
 
@@ -72,14 +73,15 @@ Command awaitMember(const PlanContext &context, const Host &host, MemberStart st
     const QString anew = !mayBeginAnew                     ? (rejoinsWithData ? QString(recovered) : QString())
                          : start == MemberStart::Bootstrap ? QStringLiteral("bootstrap")
                                                            : QStringLiteral("copy");
+    const bool copiesSite = start == MemberStart::Bootstrap && hasPeerSite(project);
     // A replica copies all of the leader's data before it runs; that may take hours.
-    return Command::program({QStringLiteral("bash"), QStringLiteral("-u"), QStringLiteral("-c"),
-                             hostScript("await_member.sh"), QStringLiteral("howdah"), context.paths.patroniUnit(),
-                             QString::number(project.patroni.restPort), pathOf(start),
-                             project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), data,
-                             project.cluster, context.platformOf(host).binDir, anew,
-                             start == MemberStart::Election ? host.name : QString()})
-        .within(start == MemberStart::Bootstrap ? 300s : 24h)
+    return Command::program(
+               {QStringLiteral("bash"), QStringLiteral("-u"), QStringLiteral("-c"), hostScript("await_member.sh"),
+                QStringLiteral("howdah"), context.paths.patroniUnit(), QString::number(project.patroni.restPort),
+                copiesSite ? QStringLiteral("/standby-leader") : pathOf(start),
+                project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), data, project.cluster,
+                context.platformOf(host).binDir, anew, start == MemberStart::Election ? host.name : QString()})
+        .within(start == MemberStart::Bootstrap && !copiesSite ? 300s : 24h)
         .shownAs(shown(data, start, anew));
 }
 

@@ -113,11 +113,11 @@ judge_by_journal() {
     ! often 'failed to bootstrap from' 10 || fail "the base backup from the leader failed repeatedly"
     # One that shall lead is the first to start, so there is nobody to wait for but who began in vain. The key of a leader that died is gone
     # in 30 s.
-    if [ "$path" = /primary ] && often 'waiting for leader to bootstrap' 6; then
+    if [[ $path == /primary || $path == /standby-leader ]] && often 'waiting for .*leader to bootstrap' 6; then
         begin_anew "etcd still has keys of an earlier cluster with this name" "howdah-error etcd-earlier-cluster"
     fi
     # Without data there is nothing to start from, and who could lead may never do so. One that still replays its WAL is waited for.
-    if [ "$path" != /primary ] && [ $((SECONDS - led)) -ge 300 ] && [[ ${told##*$'\n'} == *'waiting for leader to bootstrap'* ]] &&
+    if [ "$path" != /primary ] && [ $((SECONDS - led)) -ge 300 ] && [[ ${told##*$'\n'} == *'waiting for '*'leader to bootstrap'* ]] &&
         ask /cluster 2>/dev/null && [[ $answer != *'leader"'* && $answer != *'"state": "starting"'* ]]; then
         fail "howdah-error replica-no-leader"
     fi
@@ -208,6 +208,7 @@ another_leads() {
 runs=$SECONDS
 until leads || { [ -n "$member" ] && another_leads; }; do
     [ $((SECONDS - runs)) -lt 180 ] || fail "howdah-error no-leader-elected"
+    [ $((SECONDS - runs)) -lt 45 ] || ! grep -qs '"unconfirmed"' "/run/member_check_$scope/state.json" || fail "howdah-error site-unconfirmed"
     tell_now_and_then echo leader
     sleep 0.3
 done

@@ -5,6 +5,7 @@
 
 #include "core/base/text_diff.h"
 #include "core/facts/postgres/unmet_settings.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/withheld_slots.h"
 #include "core/project/start_parameters.h"
 #include "core/resource/act.h"
@@ -139,6 +140,14 @@ void leaveWithheldSlots(const PlanContext &context, YamlNode::Map &wanted)
         entry->second = rest;
 }
 
+YamlNode::Map wantedConfig(const PlanContext &context)
+{
+    YamlNode::Map wanted = dynamicConfig(context);
+    leaveWithheldSlots(context, wanted);
+    adjustDynamicConfigForSite(context, wanted);
+    return wanted;
+}
+
 /// Is a running cluster archived into the repository for the first time, or again?
 bool beginsToArchive(const PlanContext &context)
 {
@@ -222,7 +231,7 @@ bool settingsComeFirst(const PlanContext &context)
     if (!context.initialized || context.leader == nullptr || !saysLeader(context.factsOf(*context.leader))
         || !context.factsOf(*context.leader).patroniConfig)
         return false;
-    const Difference server = differenceOf(partOf(dynamicConfig(context), true), context.factsOf(*context.leader));
+    const Difference server = differenceOf(partOf(wantedConfig(context), true), context.factsOf(*context.leader));
     return server.before != server.after;
 }
 
@@ -230,8 +239,7 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr)
         return;
-    YamlNode::Map wanted = dynamicConfig(context);
-    leaveWithheldSlots(context, wanted);
+    YamlNode::Map wanted = wantedConfig(context);
     if (settingsComeFirst(context)) {
         planSettings(context, partOf(wanted, true), plan);
         wanted = partOf(wanted, false);

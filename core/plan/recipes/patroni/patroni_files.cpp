@@ -8,10 +8,12 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/availability/withheld_slots.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/required_secrets.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 
 #include <QJsonArray>
@@ -93,8 +95,9 @@ Map memberCredentials(const PlanContext &context, const char *user, const char *
         const bool verifiesName = usesServerTrust(context.project, context.facts);
         const QString &cluster = context.project.cluster;
         map.emplace_back(QStringLiteral("sslmode"), verifiesName ? "verify-full" : "verify-ca");
-        map.emplace_back(QStringLiteral("sslrootcert"),
-                         verifiesName ? tlsServerTrustFile(cluster) : tlsAuthorityFile(cluster));
+        map.emplace_back(QStringLiteral("sslrootcert"), verifiesName                   ? tlsServerTrustFile(cluster)
+                                                        : hasPeerSite(context.project) ? tlsSiteTrustFile(cluster)
+                                                                                       : tlsAuthorityFile(cluster));
     }
     return map;
 }
@@ -365,6 +368,8 @@ Map patroniConfig(const PlanContext &context, const Host &host)
         if (key == declaredSlotsKey && project.backup.startFromBackup)
             key = withheldSlotsKey;
     }
+    if (hasPeerSite(project))
+        bootstrapDcs.emplace_back(QStringLiteral("standby_cluster"), standbyClusterConfig(project));
     // Messages stay English whatever the locale: the causes that are told are read from them.
     List initdb = {Map{{QStringLiteral("encoding"), "UTF8"}}, Map{{QStringLiteral("locale"), project.postgres.locale}},
                    Map{{QStringLiteral("lc-messages"), "C"}}, Map{{QStringLiteral("auth-host"), "scram-sha-256"}},
@@ -392,6 +397,9 @@ Map patroniConfig(const PlanContext &context, const Host &host)
     };
     if (usesServerTrust(project, context.facts)) // over TCP, Patroni would expect the name localhost
         postgresql.emplace_back(QStringLiteral("use_unix_socket_repl"), true);
+    if (hasPeerSite(project))
+        postgresql.emplace_back(QStringLiteral("pre_promote"),
+                                siteControl(project, {QStringLiteral("pre-promote")}).shellWords());
     List replicaMethods;
     if (backups && project.backup.replicasFromBackup)
         replicaMethods.emplace_back("pgbackrest");

@@ -21,6 +21,7 @@
 #include "core/plan/recipes/users/users_recipe.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -200,6 +201,8 @@ QString titleOf(const PlanContext &context, bool runs, bool leads)
         return PlanText::tr("Configure Patroni");
     if (context.initialized)
         return PlanText::tr("Start Patroni");
+    if (leads && hasPeerSite(context.project))
+        return PlanText::tr("Copy the primary site, and start Patroni as standby leader");
     return leads ? PlanText::tr("Start Patroni as leader") : PlanText::tr("Start Patroni as replica");
 }
 
@@ -289,7 +292,7 @@ void needLeader(const PlanContext &context, const Host &host, StepBuilder &step)
     if (needsData && context.leader != nullptr && host.adopt.isEmpty() && isAdoptedAgain(context))
         step.needs(stepId(*context.leader, "first-backup"));
     if (leads)
-        step.needs(stepId(host, "restore"));
+        step.needs({stepId(host, "restore"), stepId(host, "site-check")});
 }
 
 void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
@@ -309,7 +312,8 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Write the Patroni configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
-    files.needs({stepId(host, "layout"), stepId(host, "ldap"), stepId(host, "server-files")});
+    files.needs(
+        {stepId(host, "layout"), stepId(host, "ldap"), stepId(host, "server-files"), stepId(host, "site-files")});
     files.needs(repositoryChangeSteps(context));
     // No member is configured to require a watchdog until every member has one.
     for (const Host *member : context.project.withRole(Role::Postgres))

@@ -3,6 +3,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/availability/patroni_keys.h"
+#include "core/project/site/peer_site.h"
 
 namespace howdah {
 
@@ -15,10 +16,13 @@ struct PatroniRequirement {
 };
 
 /// The highest version first.
-std::vector<PatroniRequirement> patroniRequirements(const PatroniSettings &patroni)
+std::vector<PatroniRequirement> patroniRequirements(const Project &project)
 {
+    const PatroniSettings &patroni = project.patroni;
     const auto unmanaged = QStringLiteral("unmanaged");
     std::vector<PatroniRequirement> all;
+    if (hasPeerSite(project))
+        all.push_back({QStringLiteral("peer_site"), QVersionNumber(4), QStringLiteral("{}")});
     if (patroni.quorumCommit)
         all.push_back(
             {QStringLiteral("patroni.quorum_commit"), oldestPatroniForQuorumCommit(), QStringLiteral("false")});
@@ -68,7 +72,7 @@ std::optional<Error> unmetByPatroni(const PlanContext &context, const Host &memb
 
 void refuseUnsupportedPatroni(const PlanContext &context, PlanBuilder &plan)
 {
-    for (const PatroniRequirement &required : patroniRequirements(context.project.patroni)) {
+    for (const PatroniRequirement &required : patroniRequirements(context.project)) {
         for (const Host *member : context.project.withRole(Role::Postgres)) {
             if (const std::optional<Error> error = unmetByPatroni(context, *member, required)) {
                 plan.refuse(*error);

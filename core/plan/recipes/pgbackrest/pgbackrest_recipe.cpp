@@ -9,6 +9,7 @@
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
@@ -153,6 +154,19 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     repository.diagnoseWith(diagnoseBackup(context, leader));
     step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(repository));
+    plan.add(std::move(step));
+}
+
+/// A standby archives nothing, but its repositories must be ready for its promotion.
+void planStandbyStanza(const PlanContext &context, const Host &leader, PlanBuilder &plan)
+{
+    StepBuilder step(stepId(leader, "repository"), context.factsOf(leader), PlanText::tr("Create the backup stanza"));
+    step.needs(stepId(leader, "patroni"));
+    const auto isThere = [&](const Repository &each) { return repositoryHas(context, leader, each, isUsable); };
+    if (!std::ranges::all_of(repositoriesOf(context.project), isThere))
+        step.add(Act::always(PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
+                             {createStanza(context.project, {QStringLiteral("--no-online")})}));
+    step.diagnoseWith(diagnoseBackup(context, leader));
     plan.add(std::move(step));
 }
 
@@ -350,9 +364,13 @@ void planBackups(const PlanContext &context, PlanBuilder &plan)
             planNoSchedule(context, *host, plan);
         return;
     }
-    planStanza(context, *context.leader, plan);
-    for (const Repository &repository : repositoriesOf(context.project))
-        planFirstBackup(context, *context.leader, repository, plan);
+    if (mayBeStandbySite(context)) {
+        planStandbyStanza(context, *context.leader, plan);
+    } else {
+        planStanza(context, *context.leader, plan);
+        for (const Repository &repository : repositoriesOf(context.project))
+            planFirstBackup(context, *context.leader, repository, plan);
+    }
     for (const Host *host : members) {
         refuseExistingPgbackrest(context, *host, plan);
         planSchedule(context, *host, plan);

@@ -2,6 +2,7 @@
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/postgres/role_sql.h"
+#include "core/plan/site/site_recipe.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/required_secrets.h"
 #include "core/resource/act.h"
@@ -82,7 +83,7 @@ void planPoolerRoleRemoval(const PlanContext &context, const Host &primary, Plan
 
 void planPoolerRole(const PlanContext &context, PlanBuilder &plan)
 {
-    if (context.leader == nullptr)
+    if (context.leader == nullptr || mayBeStandbySite(context))
         return;
     const Host &leader = *context.leader;
     if (!hasPooler(context.project)) {

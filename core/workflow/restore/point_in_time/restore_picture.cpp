@@ -73,7 +73,7 @@ std::optional<qint64> Restoring::roomOn(const QString &member) const
 
 RestoreMembers Restoring::members() const
 {
-    RestoreMembers members{status_.leader, {}, {}, !status_.logical.declared.empty()};
+    RestoreMembers members{status_.leader, {}, {}, !status_.logical.declared.empty(), status_.site.has_value()};
     for (const MemberStatus &member : status_.members) {
         members.data.insert(member.name, dataOf(member.name));
         if (member.name != order_.on && member.name != status_.leader)

@@ -57,6 +57,9 @@ private:
     void stopCluster()
     {
         const QString &leader = members_.leader;
+        if (members_.hasStandbySite)
+            add(RecoveryAct::StopStandbySite, leader, Words::tr("Stop the standby site"),
+                Words::tr("it would discard its data after the recovery target"));
         QStringList replicas = members_.replicas;
         if (order_.on != leader && !order_.inPlace)
             replicas << order_.on;

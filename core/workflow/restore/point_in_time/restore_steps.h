@@ -10,6 +10,7 @@ struct RestoreMembers {
     QStringList replicas;        ///< without RestoreOrder::on
     QMap<QString, QString> data; ///< member → data directory
     bool hasDeclaredSlots = false;
+    bool hasStandbySite = false;
 };
 
 /// The steps of a restore, in order. The first one runs on the leader.

@@ -45,7 +45,7 @@ TEST(AlertReference, HasOneEntryForEveryKind)
 {
     const QStringList kinds = kindNames();
     const QStringList entries = entryNames();
-    ASSERT_GT(kinds.size(), static_cast<int>(AlertKind::ScheduledSwitchover));
+    ASSERT_GT(kinds.size(), static_cast<int>(AlertKind::SiteLag));
     for (const QString &kind : kinds)
         EXPECT_EQ(entries.count(kind), 1) << kind.toStdString();
 }

@@ -3,6 +3,7 @@
 #include "core/workflow/migrate/migration_workflow.h"
 #include "core/workflow/restore/recovery_workflow.h"
 #include "core/workflow/runner.h"
+#include "core/workflow/site/site_workflows.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/history_sample.h"
@@ -10,6 +11,7 @@
 #include "tests/unit/ui/monitor/recovery_preview.h"
 #include "tests/unit/workflow/migrate/migrating_cluster.h"
 #include "tests/unit/workflow/restore/found.h"
+#include "tests/unit/workflow/site/two_sites.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 #include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/backups/backup_dialog.h"
@@ -32,6 +34,7 @@
 #include "ui/monitor/operations/switchover_dialog.h"
 #include "ui/monitor/restore/restore_dialog.h"
 #include "ui/monitor/restore/target_field.h"
+#include "ui/monitor/site/site_dialogs.h"
 #include "ui/monitor/upgrade/upgrade_dialog.h"
 #include "ui/monitor/view_switch.h"
 
@@ -73,6 +76,21 @@ Scene recovery(const QString &name, const std::function<void(Found &)> &bend)
         showPicture(*made, found.picture());
         return made;
     });
+}
+
+Scene siteRole(const QString &name, ui::SiteRoleDialog::Action action)
+{
+    return dialog(
+        name, [](LiveSample &) {},
+        [action](ui::Workspace &workspace) {
+            const TwoSites sites;
+            std::shared_ptr<Workflow> workflow = std::make_shared<SitePromoteWorkflow>();
+            if (action == ui::SiteRoleDialog::Action::Switch)
+                workflow = std::make_shared<SiteSwitchWorkflow>(sites.east.project, "west");
+            auto *made = new ui::SiteRoleDialog(workspace, action, sites.west.project, nullptr);
+            made->setPlan(ui::ComparedPlan{sites.prepare(*workflow, sites.west), workflow});
+            return made;
+        });
 }
 
 Scene upgrade(const QString &name, bool rollsBack)
@@ -152,6 +170,9 @@ std::vector<Scene> monitorDialogScenes()
                }),
         dialog("migration", plain, [](ui::Workspace &workspace) { return new ui::MigrationDialog(workspace); }),
         dialog("migration-cutover", startMigration, migrationCutover),
+        dialog("add-site", plain, [](ui::Workspace &workspace) { return new ui::AddSiteDialog(workspace, nullptr); }),
+        siteRole("site-switch", ui::SiteRoleDialog::Action::Switch),
+        siteRole("site-promote", ui::SiteRoleDialog::Action::Promote),
         upgrade("upgrade", false),
         upgrade("upgrade-rollback", true),
         dialog("drill-refused", hasNoLeader, [](ui::Workspace &workspace) { return new ui::DrillDialog(workspace); }),

@@ -31,6 +31,19 @@ TEST(RunTimeline, DatabaseHostsStandBeforeLoadBalancers)
     EXPECT_EQ(timeline.lanes().back().host, "lb1");
 }
 
+TEST(RunTimeline, AHostOfTheOtherSiteHasALaneIfItHasSteps)
+{
+    Project project = sampleProject();
+    project.peerSite.hosts.resize(2);
+    project.peerSite.hosts[0].name = "west1";
+    project.peerSite.hosts[1].name = "west2";
+    Plan plan;
+    appendStep(plan, "west2", "promote", "Promote");
+    const RunTimeline timeline(project, plan);
+    EXPECT_EQ(timeline.lane("west1"), nullptr);
+    EXPECT_NE(timeline.lane("west2"), nullptr);
+}
+
 TEST(RunTimeline, CountsWhatEnded)
 {
     SampleRun run(sampleProject());

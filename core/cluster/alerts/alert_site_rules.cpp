@@ -1,0 +1,113 @@
+#include "core/base/amount.h"
+#include "core/cluster/alerts/alert_rules.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+Alert aboutSites(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const QString &next)
+{
+    return {kind, level, {}, {}, what, cause, next, {}, false};
+}
+
+Alert detachedSite(const SiteStatus &site, const QString &own)
+{
+    const bool isStandby = site.role == SiteRole::Standby;
+    return aboutSites(
+        AlertKind::SiteDetached, AlertLevel::Warning,
+        site.detached == u"fenced"
+            ? AlertText::tr("%1 is fenced and accepts no writes, because %2 has been promoted.").arg(own, site.peer)
+            : AlertText::tr("%1 no longer follows %2, so there is no standby site.")
+                  .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
+        AlertText::tr("their data has diverged in a promotion, a restore or a major upgrade"),
+        AlertText::tr("Make %1 the standby site again with howdahctl site PROJECT rejoin.")
+            .arg(isStandby ? own : site.peer));
+}
+
+Alert disconnectedSite(const SiteStatus &site, const QString &own)
+{
+    const bool isStandby = site.role == SiteRole::Standby;
+    const bool isLost = isStandby && site.peerLeader.isEmpty();
+    return aboutSites(
+        AlertKind::SiteDisconnected, isLost ? AlertLevel::Problem : AlertLevel::Warning,
+        AlertText::tr("The standby site %1 is not streaming from %2.")
+            .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
+        site.peerMembers.isEmpty()  ? AlertText::tr("no member of %1 is responding").arg(site.peer)
+        : site.peerLeader.isEmpty() ? AlertText::tr("%1 has no leader").arg(site.peer)
+                                    : AlertText::tr("it receives only archived WAL, or nothing"),
+        isLost ? AlertText::tr("Check %1. Only if it is lost, promote this site with howdahctl site PROJECT promote.")
+                     .arg(site.peer)
+               : AlertText::tr("Check the network between the sites, and the log of the standby leader."));
+}
+
+/// They describe a primary, or the backups that only a primary takes.
+bool isForPrimarySite(const Alert &alert)
+{
+    using enum AlertKind;
+    static const std::set<AlertKind> kinds{BackupMissing,      BackupOverdue,   BackupDamaged,     BackupIncomplete,
+                                           ArchiveGap,         ArchiveTimeline, RestoreTestFailed, RestoreTestSkipped,
+                                           RestoreTestOverdue, RestoreSpace,    CheckIncomplete,   SlotWithheld};
+    return kinds.contains(alert.kind);
+}
+
+} // namespace
+
+void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
+{
+    if (!sight.input.status.site)
+        return;
+    const SiteStatus &site = *sight.input.status.site;
+    const QString &own = sight.input.status.cluster;
+    const auto holds = [&](const char *condition) { return site.conditions.contains(QLatin1String(condition)); };
+    if (site.role == SiteRole::Standby)
+        std::erase_if(found, isForPrimarySite);
+    // The advice of these alerts would be to fail over, to start a member or to resume.
+    if (holds("unconfirmed") || !site.switchLeader.isEmpty())
+        std::erase_if(found, [](const Alert &alert) {
+            return alert.kind == AlertKind::NoLeader || alert.kind == AlertKind::Paused
+                   || alert.kind == AlertKind::MemberState;
+        });
+    if (holds("disconnected") || holds("detached"))
+        std::erase_if(found, [&](const Alert &alert) {
+            return site.role == SiteRole::Standby && alert.kind == AlertKind::MemberState
+                   && alert.host == sight.input.status.leader;
+        });
+
+    if (holds("two-writers"))
+        found.push_back(aboutSites(AlertKind::SiteTwoWriters, AlertLevel::Problem,
+                                   AlertText::tr("Both %1 and %2 accept writes.").arg(own, site.peer), {},
+                                   AlertText::tr("Stop the clients of the site that should be the standby, and its "
+                                                 "members. See Standby site in the manual.")));
+    if (holds("unconfirmed"))
+        found.push_back(aboutSites(
+            AlertKind::SiteUnconfirmed, AlertLevel::Problem,
+            AlertText::tr("%1 is read-only, because it cannot confirm that it is still the primary site.").arg(own),
+            AlertText::tr("all its members have rebooted, and %1 does not respond as a standby site").arg(site.peer),
+            AlertText::tr("Restore the connection to %1. If you know that nobody has promoted it, run howdahctl site "
+                          "PROJECT release.")
+                .arg(site.peer)));
+    if (holds("detached"))
+        found.push_back(detachedSite(site, own));
+    else if (holds("switching") || !site.switchLeader.isEmpty())
+        found.push_back(
+            aboutSites(AlertKind::SiteSwitch, AlertLevel::Problem,
+                       AlertText::tr("A switch between %1 and %2 has not been completed.").arg(own, site.peer), {},
+                       AlertText::tr("Complete it, or cancel it, with howdahctl site PROJECT switch.")));
+    else if (holds("disconnected"))
+        found.push_back(disconnectedSite(site, own));
+    if (holds("outdated"))
+        found.push_back(aboutSites(
+            AlertKind::SiteOutdated, AlertLevel::Warning,
+            AlertText::tr("%1 and %2 were deployed with different hosts, users or passwords.").arg(own, site.peer),
+            AlertText::tr("replication may fail at its next connection"),
+            AlertText::tr("Update both with howdahctl deploy PROJECT --peer FILE.")));
+    if (site.lagSeconds.value_or(0) >= sight.limits.siteLagSeconds)
+        found.push_back(
+            aboutSites(AlertKind::SiteLag, AlertLevel::Warning,
+                       AlertText::tr("The standby site lags by %1.").arg(spanText(site.lagSeconds.value_or(0))), {},
+                       AlertText::tr("Check the network between the sites, and the log of the standby leader.")));
+}
+
+} // namespace howdah

@@ -1,0 +1,70 @@
+#include "core/workflow/site/site_view.h"
+
+#include "core/plan/site/site_recipe.h"
+#include "core/project/site/peer_site.h"
+#include "core/workflow/workflow_text.h"
+
+namespace howdah {
+
+SiteView::SiteView(Project ofSite, const ClusterFacts &all) : project(std::move(ofSite)), facts(all)
+{
+    facts.removeIf([this](const ClusterFacts::iterator &host) { return project.findHost(host.key()) == nullptr; });
+    status = clusterStatus(project, facts);
+    site = siteFactsOf(project, facts);
+}
+
+bool SiteView::hasLeader() const
+{
+    const HostFacts leader = facts.value(status.leader);
+    return saysLeader(leader) && saysRunning(leader);
+}
+
+QStringList SiteView::reachableMembers() const
+{
+    QStringList names;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        if (facts.contains(member->name))
+            names << member->name;
+    }
+    return names;
+}
+
+Error SiteView::noLeader() const
+{
+    return refusal("no-leader", WorkflowText::tr("site %1 has no leader that Howdah can reach").arg(project.cluster),
+                   WorkflowText::tr("Find the cause with howdahctl status, or start the site with howdahctl recover."));
+}
+
+std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapshot &snapshot)
+{
+    // Anything else, including a workflow that is added later, is refused.
+    static const QStringList allowed =
+        QStringLiteral("deploy update remove decommission recover copies switchover failover restart reload reinit "
+                       "pause resume config cancel-switchover cancel-restart start stop site-switch site-promote "
+                       "site-release site-rejoin")
+            .split(u' ');
+    const Project &project = snapshot.project;
+    if (!hasPeerSite(project) || allowed.contains(info.name)
+        || siteFactsOf(project, snapshot.facts).role != SiteRole::Standby)
+        return std::nullopt;
+    return refusal(
+        "site-is-standby",
+        WorkflowText::tr("%1 is the standby site, and this operation needs the primary site").arg(project.cluster),
+        WorkflowText::tr("Run it with the project of %1.").arg(project.peerSite.cluster));
+}
+
+Command stopStandbySite(const Project &project)
+{
+    return siteControl(project, {QStringLiteral("stop-standby")});
+}
+
+QStringList standbySiteIsStopped(const Project &project)
+{
+    if (!hasPeerSite(project))
+        return {};
+    return {WorkflowText::tr("The standby site %1 stops following, and keeps its data. There is no standby until you "
+                             "rebuild it with howdahctl site PROJECT rejoin, which copies all data.")
+                .arg(project.peerSite.cluster)};
+}
+
+} // namespace howdah

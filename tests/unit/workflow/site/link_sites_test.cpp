@@ -1,0 +1,127 @@
+#include "core/workflow/site/link_sites.h"
+
+#include "core/plan/site/site_digests.h"
+#include "core/project/connection_string.h"
+#include "tests/unit/plan/plan_text.h"
+#include "tests/unit/workflow/site/two_sites.h"
+
+#include <gmock/gmock.h>
+
+namespace howdah::test::link_sites_test {
+namespace {
+
+using testing::HasSubstr;
+using testing::Not;
+
+class LinkSites : public testing::Test, protected TwoSites {
+protected:
+    [[nodiscard]] Plan deploy(const SiteFiles &site) const
+    {
+        ClusterFacts own = facts;
+        own.removeIf([&](const ClusterFacts::iterator &host) { return site.project.findHost(host.key()) == nullptr; });
+        return plan(site.project, own, inputsOf(site));
+    }
+    [[nodiscard]] bool agree() const
+    {
+        const SiteDigests ofEast = siteDigests(east.project, inputsOf(east));
+        const SiteDigests ofWest = siteDigests(west.project, inputsOf(west));
+        return ofEast.own == ofWest.peer && ofEast.peer == ofWest.own;
+    }
+    void link(bool beforeDeployment)
+    {
+        const LinkedSites linked = linkSites(east, west, facts, beforeDeployment).value();
+        east = linked.own;
+        west = linked.peer;
+    }
+};
+
+TEST_F(LinkSites, TheStandbyGetsTheDataSettingsAndPasswordsButNoKeys)
+{
+    EXPECT_TRUE(west.project.postgres.databases == east.project.postgres.databases);
+    EXPECT_EQ(west.project.postgres.version, 17);
+    EXPECT_TRUE(west.secrets.value(secret_name::superuser) == east.secrets.value(secret_name::superuser));
+    EXPECT_FALSE(west.secrets.value(secret_name::restApi) == east.secrets.value(secret_name::restApi));
+    EXPECT_THAT(west.secrets.keys().filter("peer/"),
+                testing::ElementsAre("peer/backup/s3-key", "peer/backup/s3-key-secret", "peer/ca"));
+    EXPECT_TRUE(agree());
+}
+
+TEST_F(LinkSites, ANewPasswordIsCopiedOnlyAfterTheRoleHasIt)
+{
+    east.secrets.insert(secret_name::superuser, Secret(QByteArray("fake new password")));
+    link(true);
+    EXPECT_FALSE(agree());
+    link(false);
+    EXPECT_TRUE(agree());
+}
+
+TEST_F(LinkSites, SettingsFollowTheRoleInTheDcs)
+{
+    west.project.postgres.databases.clear();
+    promoteWest(false);
+    demoteEast();
+    link(false);
+    EXPECT_TRUE(east.project.postgres.databases.empty());
+}
+
+TEST_F(LinkSites, RefusesSitesThatDoNotBelongTogether)
+{
+    SiteFiles other = west;
+    other.project.id = "7f1e5b28-3c90-4d47-b6a2-9e0d4c8f1a63";
+    EXPECT_FALSE(linkSites(east, other, facts, false));
+    other = west;
+    other.secrets.insert(secret_name::authority, east.secrets.value(secret_name::authority));
+    EXPECT_FALSE(linkSites(east, other, facts, false));
+    demoteEast();
+    EXPECT_EQ(linkSites(east, west, facts, false).error().code, "site-role");
+}
+
+TEST_F(LinkSites, ASiteWithoutDataAlwaysStartsAsTheStandby)
+{
+    facts.insert(bareFacts(east.project));
+    const Plan fresh = deploy(east);
+    ASSERT_TRUE(fresh.blocked.empty()) << siteStepsOf(fresh);
+    EXPECT_TRUE(waitsFor(fresh, "pg1/patroni", "pg1/site-check"));
+    EXPECT_THAT(textOf(fresh, NewFiles::Whole).toStdString(), HasSubstr("standby_cluster:"));
+    EXPECT_THAT(siteStepsOf(fresh), Not(HasSubstr("databases")));
+}
+
+TEST_F(LinkSites, ADeploymentNeverWritesTheRoleOfARunningSite)
+{
+    const auto dynamicConfig = [this] {
+        QByteArray all;
+        for (const Step &step : deploy(east).steps) {
+            for (const Command &command : commandsOf(step))
+                all += command.argv().contains("edit-config") ? command.input() : QByteArray();
+        }
+        return all.toStdString();
+    };
+    EXPECT_THAT(dynamicConfig(), HasSubstr("10.9.0.14/32"));
+    EXPECT_THAT(dynamicConfig(), Not(testing::ContainsRegex("standby_cluster|howdah_site:")));
+    setState(east, {{"alone", true}});
+    EXPECT_THAT(dynamicConfig(), testing::AllOf(HasSubstr("pg_hba"), Not(HasSubstr("10.9.0.14/32"))));
+}
+
+TEST_F(LinkSites, AProjectFromBeforeTheLinkCannotRemoveARunningSite)
+{
+    const SiteFiles stale{deployed().project, deployed().inputs.secrets};
+    facts["pg1"].files.insert(
+        "/etc/pgbackrest-peer.conf",
+        {.kind = FileKind::File, .content = Secret(QByteArray("[west]\npg1-path=/data1/data_prod\n"))});
+    EXPECT_THAT(siteStepsOf(deploy(stale)), HasSubstr("pg1/site-removal"));
+    report(east, {{"peer_members", QJsonObject{{"pg4", "streaming"}}}});
+    EXPECT_EQ(siteStepsOf(deploy(stale)), "site-role");
+    report(east, {});
+    demoteEast();
+    EXPECT_EQ(siteStepsOf(deploy(stale)), "site-role");
+}
+
+TEST_F(LinkSites, ConnectionStringsNameBothSites)
+{
+    const QString uri = connectionString(east.project, ConnectionForm::Uri, {firstDatabase(east.project)});
+    EXPECT_THAT(uri.toStdString(), HasSubstr("10.1.0.20:5000,10.9.0.14:5432,10.9.0.15:5432/"));
+    EXPECT_THAT(uri.toStdString(), HasSubstr("target_session_attrs=read-write"));
+}
+
+} // namespace
+} // namespace howdah::test::link_sites_test
