@@ -2,6 +2,7 @@
 
 #include <QCoreApplication>
 #include <QFile>
+#include <QRegularExpression>
 
 namespace howdah::ui {
 
@@ -13,31 +14,33 @@ QString manualFile(const QString &page)
     return QFile::exists(translated) ? translated : QStringLiteral(":/help/%1.md").arg(page);
 }
 
+QString textOfFile(const QString &path)
+{
+    QFile file(path);
+    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+}
+
+/// The English index is the only table of contents: each of its list items begins with the link to a page.
+QStringList pagesOfIndex()
+{
+    const QRegularExpression item(QStringLiteral(R"(\n- \[[^\]]+\]\(([\w-]+)\.md\))"));
+    QStringList pages{QStringLiteral("index")};
+    for (const QRegularExpressionMatch &match : item.globalMatch(textOfFile(QStringLiteral(":/help/index.md"))))
+        pages << match.captured(1);
+    return pages;
+}
+
 } // namespace
 
 QStringList manualPages()
 {
-    QStringList pages =
-        QStringLiteral(
-            "index requirements install wsl quickstart concepts "
-            "hosts bastion disks packages postgresql network deploy connecting users pooler virtual-ip migrate "
-            "migrate-sources import "
-            "take-over "
-            "monitor alerting high-availability standby-site member-check failure-modes drill logical-replication "
-            "maintenance "
-            "scaling updates upgrade team decommission "
-            "backups repositories restore-tests restore recover-table kept-copies clone recovery "
-            "recovery-kit tls company-ca secrets secret-manager aws "
-            "cli cli-reference error-codes project-file alerts host-layout troubleshooting performance keyboard")
-            .split(QLatin1Char(' '));
-    pages.removeIf([](const QString &page) { return !QFile::exists(manualFile(page)); });
+    static const QStringList pages = pagesOfIndex();
     return pages;
 }
 
 QString manualText(const QString &page)
 {
-    QFile file(manualFile(page));
-    return file.open(QIODevice::ReadOnly) ? QString::fromUtf8(file.readAll()) : QString();
+    return textOfFile(manualFile(page));
 }
 
 QString manualTitle(const QString &page)

@@ -17,6 +17,7 @@
 #include <QLineEdit>
 #include <QListWidget>
 #include <QMenuBar>
+#include <QRegularExpression>
 #include <QScrollBar>
 #include <QTemporaryDir>
 #include <QTest>
@@ -45,6 +46,26 @@ TEST_F(Manual, EveryPageIsInTheContentsWithATitle)
     for (const QFileInfo &file : files) {
         EXPECT_TRUE(ui::manualPages().contains(file.completeBaseName())) << file.fileName().toStdString();
         EXPECT_NE(ui::manualTitle(file.completeBaseName()), "") << file.fileName().toStdString();
+    }
+}
+
+TEST_F(Manual, EveryLinkLeadsToAPageAndAHeading)
+{
+    const QRegularExpression link(R"(\]\((?:([\w-]+)\.md)?(#[\w-]+)?\))");
+    QSet<QString> headings;
+    for (const QString &page : ui::manualPages()) {
+        for (const QRegularExpressionMatch &match : link.globalMatch(ui::manualText(page))) {
+            const QString target = match.captured(1).isEmpty() ? page : match.captured(1);
+            EXPECT_TRUE(ui::manualPages().contains(target)) << (page + ": " + target).toStdString();
+            if (!match.captured(2).isEmpty())
+                headings << target + ".md" + match.captured(2);
+        }
+    }
+    EXPECT_FALSE(headings.isEmpty());
+    for (const QString &topic : headings) {
+        window.showTopic("index");
+        window.showTopic(topic);
+        EXPECT_GT(text.textCursor().blockFormat().headingLevel(), 1) << topic.toStdString();
     }
 }
 
