@@ -119,7 +119,7 @@ const Revision *missedSecretChange(const ClusterRecord &record, const DeployedSt
         return nullptr;
     if (const Revision *replacing = record.replacing(name, secret))
         return isOwnFailedAttempt(record, *replacing, origin.author) ? nullptr : replacing;
-    const bool isGenerated = looksGenerated(secret) && !name.startsWith(QLatin1String("backup"));
+    const bool isGenerated = looksGenerated(secret) && !name.startsWith(u"backup") && !name.startsWith(u"peer/");
     return isGenerated && !isRotating ? addedByOthers(record, name, origin) : nullptr;
 }
 

@@ -3200,8 +3200,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Rückstand des Standby-Standorts (s)</translation>
     </message>
     <message>
-        <source>Make %1 the standby site again with howdahctl site PROJECT rejoin.</source>
-        <translation>Machen Sie %1 mit howdahctl site PROJECT rejoin wieder zum Standby-Standort.</translation>
+        <source>Keep clients away from %1, which has old data. Make it the standby site again with howdahctl site PROJECT rejoin.</source>
+        <translation>Halten Sie Clients von %1 fern, der alte Daten hat. Machen Sie ihn mit howdahctl site PROJECT rejoin wieder zum Standby-Standort.</translation>
     </message>
 </context>
 <context>
@@ -20181,6 +20181,38 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Stop the standby site</source>
         <translation>Standby-Standort stoppen</translation>
+    </message>
+    <message>
+        <source>The copies of the other site&apos;s secrets were out of date. Copy them again with howdahctl deploy PROJECT --peer FILE.</source>
+        <translation>Die Kopien der Secrets des anderen Standorts waren veraltet. Kopieren Sie sie mit howdahctl deploy PROJECT --peer FILE erneut.</translation>
+    </message>
+    <message>
+        <source>%1 has data, but the project of %2 does not name it as its other site</source>
+        <translation>%1 hat Daten, aber das Projekt von %2 nennt ihn nicht als seinen anderen Standort</translation>
+    </message>
+    <message>
+        <source>Update that project with howdahctl pull, or rebuild a former site with howdahctl site PROJECT rejoin. A new standby site needs hosts without a cluster.</source>
+        <translation>Aktualisieren Sie dieses Projekt mit howdahctl pull, oder bauen Sie einen früheren Standort mit howdahctl site PROJECT rejoin neu auf. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
+    </message>
+    <message>
+        <source>Until %1 has rejoined, keep clients away from it: it answers queries with old data.</source>
+        <translation>Halten Sie Clients von %1 fern, bis er wieder Standby-Standort ist: Er beantwortet Anfragen mit alten Daten.</translation>
+    </message>
+    <message>
+        <source>the switch can be neither completed nor canceled, because %1 is not responding</source>
+        <translation>der Wechsel kann weder abgeschlossen noch abgebrochen werden, weil %1 nicht antwortet</translation>
+    </message>
+    <message>
+        <source>If that site is lost, run howdahctl resume and then howdahctl site PROJECT promote, both with the project of %1.</source>
+        <translation>Wenn dieser Standort verloren ist, führen Sie howdahctl resume und dann howdahctl site PROJECT promote aus, beides mit dem Projekt von %1.</translation>
+    </message>
+    <message>
+        <source>cluster %1 has another site, but its project has no peer_site</source>
+        <translation>Cluster %1 hat einen anderen Standort, aber sein Projekt hat kein peer_site</translation>
+    </message>
+    <message>
+        <source>Get the current project with howdahctl pull.</source>
+        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull.</translation>
     </message>
 </context>
 <context>

@@ -22,7 +22,8 @@ Alert detachedSite(const SiteStatus &site, const QString &own)
             : AlertText::tr("%1 no longer follows %2, so there is no standby site.")
                   .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
         AlertText::tr("their data has diverged in a promotion, a restore or a major upgrade"),
-        AlertText::tr("Make %1 the standby site again with howdahctl site PROJECT rejoin.")
+        AlertText::tr("Keep clients away from %1, which has old data. Make it the standby site again with howdahctl "
+                      "site PROJECT rejoin.")
             .arg(isStandby ? own : site.peer));
 }
 

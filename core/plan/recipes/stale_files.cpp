@@ -3,6 +3,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/record/shared_project.h"
 #include "core/record/staleness.h"
@@ -29,6 +30,10 @@ DeployedState deployedState(const Project &project, const PlanInputs &inputs)
     for (const RequiredSecret &required : requiredSecrets(project)) {
         if (!isRepositoryPassphrase(required.name))
             names << required.name;
+    }
+    for (const QString &name : hasPeerSite(project) ? inputs.secrets.keys() : QStringList()) {
+        if (name.startsWith(secret_name::peerPrefix) && !isRepositoryPassphrase(name.section(u'/', 1)))
+            names << name;
     }
     for (const QString &host : certificateHolders(project))
         names << secret_name::hostKey(host);

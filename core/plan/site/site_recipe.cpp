@@ -105,7 +105,8 @@ void planPeerRemoval(const PlanContext &context, PlanBuilder &plan)
         step.needs({stepId(*member, "patroni"), stepId(*context.leader, "dynamic-config")});
         const Command forget = patronictlCall(context.paths.patroniConfig(),
                                               {QStringLiteral("edit-config"), QStringLiteral("--force"),
-                                               QStringLiteral("--set=howdah_site.alone=null"), project.cluster});
+                                               QStringLiteral("--set=howdah_site.alone=null"),
+                                               QStringLiteral("--set=howdah_site_deployment=null"), project.cluster});
         if (member == context.leader)
             step.add(Act::always(PlanText::tr("Allow a new standby site"), {forget}));
         step.add(Act::always(PlanText::tr("Remove the access to the other site's repositories"),

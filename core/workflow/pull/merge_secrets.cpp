@@ -2,6 +2,7 @@
 
 #include "core/plan/recipes/stale_files.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/secrets/unknown_secrets.h"
 #include "core/tls/certificate.h"
@@ -74,6 +75,20 @@ void sortAuthorityKeys(Secrets &secrets)
     }
 }
 
+/// All of them, so that a deployment is refused until they have been copied again.
+bool dropOutdatedPeerSecrets(const Pulled &pulled, Secrets &secrets)
+{
+    const ClusterRecord record = pulled.record.value_or(ClusterRecord());
+    const bool isOutdated = std::ranges::any_of(record.secrets.keys(), [&](const QString &name) {
+        return name.startsWith(secret_name::peerPrefix)
+               && record.secrets.value(name) != record.fingerprint(secrets.value(name));
+    });
+    const auto isCopy = [](const Secrets::iterator &secret) {
+        return secret.key().startsWith(secret_name::peerPrefix);
+    };
+    return isOutdated && secrets.removeIf(isCopy) > 0;
+}
+
 } // namespace
 
 Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored)
@@ -104,6 +119,9 @@ Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored)
         markAsUnknown(secrets, name);
         merged.notes << howToReplace(pulled.project, name);
     }
+    if (dropOutdatedPeerSecrets(pulled, secrets))
+        merged.notes << WorkflowText::tr("The copies of the other site's secrets were out of date. Copy them again "
+                                         "with howdahctl deploy PROJECT --peer FILE.");
     return merged;
 }
 

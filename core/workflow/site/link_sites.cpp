@@ -4,6 +4,7 @@
 #include "core/plan/rotation.h"
 #include "core/plan/site/site_digests.h"
 #include "core/plan/site/site_recipe.h"
+#include "core/project/availability/pooler.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/project/validation.h"
@@ -102,6 +103,8 @@ Result<Survey> surveySites(ClusterSession &session, const std::stop_token &stop)
     const auto request = [&](const Project &, const Host &host) {
         const Project &site = session.projectOf(host.name);
         FactRequest all = watchRequest(site, host, Look::Repository);
+        if (runsPooler(site, host))
+            all.units << primaryPooler(site).unit;
         all.stanza.clear(); // a repository may be lost with its site
         return all;
     };
@@ -143,6 +146,14 @@ Result<LinkedSites> linkSites(SiteFiles own, SiteFiles peer, const ClusterFacts 
     SiteFiles &primary = *ownIsPrimary ? own : peer;
     SiteFiles &standby = *ownIsPrimary ? peer : own;
     const bool isFirstLink = !hasPeerSite(primary.project);
+    // It would discard its own data to follow the primary site.
+    if (isFirstLink && (*ownIsPrimary ? peerView : ownView).site.role != SiteRole::Unknown)
+        return fail(refusal(
+            "site-role",
+            WorkflowText::tr("%1 has data, but the project of %2 does not name it as its other site")
+                .arg(standby.project.cluster, primary.project.cluster),
+            WorkflowText::tr("Update that project with howdahctl pull, or rebuild a former site with "
+                             "howdahctl site PROJECT rejoin. A new standby site needs hosts without a cluster.")));
     Result<> done = isFirstLink ? prepareFirstLink(primary.project, standby.project, *ownIsPrimary ? ownView : peerView)
                                 : Result<>();
     if (done && own.project.security.tls

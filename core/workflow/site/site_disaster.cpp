@@ -1,5 +1,6 @@
 #include "core/base/moment.h"
 #include "core/plan/site/site_recipe.h"
+#include "core/project/availability/pooler.h"
 #include "core/workflow/site/site_workflows.h"
 #include "core/workflow/workflow_text.h"
 
@@ -41,8 +42,17 @@ Plan SitePromoteWorkflow::plan(const Snapshot &snapshot) const
     const SiteView site(snapshot.project, snapshot.facts);
     if (!site.hasLeader())
         return {{}, {site.noLeader()}};
-    if (site.site.role == SiteRole::Primary)
-        return {};
+    Plan plan;
+    if (site.site.role == SiteRole::Primary) {
+        // An interrupted promotion. The generation is its time.
+        SiteView unfinished = site;
+        unfinished.facts.removeIf([&](const ClusterFacts::iterator &host) {
+            return !site.site.isAlone
+                   || host->unit(primaryPooler(site.project).unit).activeSince >= site.site.generation;
+        });
+        addPoolerRestarts(plan, unfinished);
+        return plan;
+    }
     if (site.site.peerRole == SiteRole::Primary && !site.site.peerLeader.isEmpty())
         return {{},
                 {refusal("site-both-primary",
@@ -51,8 +61,8 @@ Plan SitePromoteWorkflow::plan(const Snapshot &snapshot) const
                          WorkflowText::tr(
                              "Use howdahctl site PROJECT switch, which loses nothing. If that is impossible, power "
                              "off the primary site, or block its traffic, and try again."))}};
-    Plan plan;
     addPromotion(plan, site, true).changes.front().losses = {lossOfPromotion(site)};
+    addPoolerRestarts(plan, site);
     return plan;
 }
 
@@ -63,12 +73,14 @@ OperationForecast SitePromoteWorkflow::forecast(const Snapshot &snapshot, const 
         WorkflowText::tr("Promote %1 after a disaster").arg(project.cluster), {}, 3, {project.cluster, plan.losses()}};
     if (!plan.blocked.empty())
         seen.refused = plan.blocked.front();
-    if (plan.steps.empty())
+    if (plan.losses().empty())
         return seen;
     seen.effects << WorkflowText::tr("When %1 returns, it is fenced and accepts no writes. It can then rejoin as the "
                                      "standby site, with its own data kept.")
                         .arg(project.peerSite.cluster);
-    seen.warn(cannotFence(project));
+    seen.warn({cannotFence(project),
+               WorkflowText::tr("Until %1 has rejoined, keep clients away from it: it answers queries with old data.")
+                   .arg(project.peerSite.cluster)});
     warnOfPromotion(seen, SiteView(project, snapshot.facts));
     return seen;
 }

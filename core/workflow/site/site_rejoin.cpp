@@ -1,5 +1,6 @@
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/site/peer_site.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/site/site_workflows.h"
 #include "core/workflow/workflow_text.h"
@@ -71,7 +72,7 @@ Plan SiteRejoinWorkflow::plan(const Snapshot &snapshot) const
         return {{}, {*refused}};
     Plan plan;
     const QJsonObject leader = own.facts.value(own.status.leader).patroni.value_or(QJsonObject());
-    if (!primary.site.isAlone && leader[u"replication_state"].toString() == u"streaming")
+    if (hasPeerSite(peer_) && !primary.site.isAlone && leader[u"replication_state"].toString() == u"streaming")
         return plan;
 
     QStringList members = own.reachableMembers();
@@ -104,8 +105,10 @@ Plan SiteRejoinWorkflow::plan(const Snapshot &snapshot) const
     if (!members.isEmpty())
         addSiteStep(plan, members.first(), "forget", WorkflowText::tr("Remove the cluster's keys from etcd"),
                     {siteControl(project, {QStringLiteral("forget")})});
-    addSiteStep(plan, primary.status.leader, "admit", WorkflowText::tr("Allow %1 to follow").arg(project.cluster),
-                {siteControl(peer_, {QStringLiteral("admit-peer")})});
+    addPoolerRestarts(plan, own);
+    if (primary.site.isAlone)
+        addSiteStep(plan, primary.status.leader, "admit", WorkflowText::tr("Allow %1 to follow").arg(project.cluster),
+                    {siteControl(peer_, {QStringLiteral("admit-peer")})});
     return plan;
 }
 

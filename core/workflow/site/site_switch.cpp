@@ -2,7 +2,6 @@
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/migration_status.h"
 #include "core/plan/site/site_recipe.h"
-#include "core/project/availability/pooler.h"
 #include "core/workflow/operation/operation_change.h"
 #include "core/workflow/site/site_workflows.h"
 #include "core/workflow/workflow_text.h"
@@ -31,6 +30,15 @@ QString demotedLeader(const SiteView &site)
 std::optional<Error> refusalOfSiteStates(const SiteView &from, const SiteView &to)
 {
     for (const SiteView *site : {&from, &to}) {
+        const SiteView &other = site == &from ? to : from;
+        if (site->site.role == SiteRole::Unknown && !other.site.switchLeader.isEmpty())
+            return refusal(
+                "site-unreachable",
+                WorkflowText::tr("the switch can be neither completed nor canceled, because %1 is not responding")
+                    .arg(site->project.cluster),
+                WorkflowText::tr("If that site is lost, run howdahctl resume and then howdahctl site PROJECT "
+                                 "promote, both with the project of %1.")
+                    .arg(other.project.cluster));
         if (site->site.role == SiteRole::Unknown)
             return refusal(
                 "site-unreachable",
@@ -128,16 +136,11 @@ void SiteSwitchWorkflow::addFollowing(Plan &plan, const SiteView &from, const Si
 {
     const Project &project = from.project;
     const QStringList members = from.reachableMembers();
+    addPoolerRestarts(plan, to);
+    addPoolerRestarts(plan, from);
     addSiteStep(plan, members.value(0), "resume", WorkflowText::tr("Start %1 as the standby site").arg(project.cluster),
                 {siteControl(project, {QStringLiteral("resume")})})
         .uninterruptible = true;
-    for (const Host *balancer : project.withRole(Role::Haproxy)) {
-        if (hasPooler(project) && from.facts.contains(balancer->name))
-            addSiteStep(plan, balancer->name, "pooler", WorkflowText::tr("Disconnect the pooler's clients"),
-                        {Command::program(
-                            {QStringLiteral("systemctl"), QStringLiteral("try-restart"), primaryPooler(project).unit})})
-                .optional = true;
-    }
     for (const QString &member : members)
         addSiteStep(plan, member, "follow",
                     WorkflowText::tr("Wait until %1 follows %2").arg(member, to.project.cluster),

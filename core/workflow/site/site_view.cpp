@@ -44,8 +44,14 @@ std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapsh
                        "site-release site-rejoin")
             .split(u' ');
     const Project &project = snapshot.project;
-    if (!hasPeerSite(project) || allowed.contains(info.name)
-        || siteFactsOf(project, snapshot.facts).role != SiteRole::Standby)
+    const SiteFacts site = siteFactsOf(project, snapshot.facts);
+    // They would not stop the standby site.
+    if (!hasPeerSite(project) && !site.peerDigest.isEmpty() && (info.name == u"restore" || info.name == u"upgrade"))
+        return refusal(
+            "site-outdated",
+            WorkflowText::tr("cluster %1 has another site, but its project has no peer_site").arg(project.cluster),
+            WorkflowText::tr("Get the current project with howdahctl pull."));
+    if (!hasPeerSite(project) || allowed.contains(info.name) || site.role != SiteRole::Standby)
         return std::nullopt;
     return refusal(
         "site-is-standby",

@@ -20,7 +20,7 @@ struct SiteView {
     [[nodiscard]] Error noLeader() const;
 };
 
-/// For a workflow that would change the data of a standby site, or that needs a primary.
+/// For a workflow that would change the data of a standby site, that needs a primary, or whose project lacks the other site.
 [[nodiscard]] std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapshot &snapshot);
 
 /// Before a restore or a major upgrade, which would make the standby site discard its data. It runs on any member.

@@ -1,4 +1,5 @@
 #include "core/plan/site/site_recipe.h"
+#include "core/project/availability/pooler.h"
 #include "core/project/site/peer_site.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/site/link_sites.h"
@@ -39,6 +40,18 @@ Step &SiteWorkflow::addPromotion(Plan &plan, const SiteView &site, bool isAlone)
     step.uninterruptible = true;
     step.endsUndo = true;
     return step;
+}
+
+void SiteWorkflow::addPoolerRestarts(Plan &plan, const SiteView &site)
+{
+    const Project &project = site.project;
+    for (const Host &host : project.hosts) {
+        if (runsPooler(project, host) && site.facts.contains(host.name))
+            addSiteStep(plan, host.name, "pooler", WorkflowText::tr("Disconnect the pooler's clients"),
+                        {Command::program(
+                            {QStringLiteral("systemctl"), QStringLiteral("try-restart"), primaryPooler(project).unit})})
+                .optional = true;
+    }
 }
 
 void SiteWorkflow::warnOfPromotion(OperationForecast &forecast, const SiteView &site)

@@ -14,6 +14,8 @@ protected:
                              std::vector<Command> commands);
     /// On the standby leader. It also starts the backups, and continues if Howdah is closed.
     static Step &addPromotion(Plan &plan, const SiteView &site, bool isAlone);
+    /// PgBouncer keeps telling new clients the role that its first server had, and they choose a site by it.
+    static void addPoolerRestarts(Plan &plan, const SiteView &site);
     /// What a promoted site does not inherit.
     static void warnOfPromotion(OperationForecast &forecast, const SiteView &site);
     [[nodiscard]] static std::optional<Error> refusalWithoutPeer(const Project &project);

@@ -1,7 +1,7 @@
 """The role of this site, which is stored in Patroni's dynamic configuration, and the fence that keeps two sites from accepting writes.
 
 A site is a standby while its configuration has standby_cluster. The key howdah_site has the rest:
-  generation  rises with every promotion of a site. A primary site that sees a higher one at the other site fences itself
+  generation  rises with every promotion of a site. Of two primary sites, the one with the lower generation fences itself
   detached    "fenced" or "stopped": this standby follows nothing, and keeps its data until it is rebuilt
   alone       this primary site has diverged from the other one, and does not admit it
   switch      a planned switch has begun here: the former leader, and the position of its shutdown checkpoint
@@ -70,6 +70,11 @@ class Peer(NamedTuple):
         return dict(status) if status.get("role") == role else {}
 
 
+def is_superseded(config: Config, peer: Peer) -> bool:
+    """A standby can have a higher generation than a primary site that was rebuilt from its backups."""
+    return not is_standby(config) and not is_standby(peer.config) and generation_of(config) < generation_of(peer.config)
+
+
 def ask_peer(settings: Settings, seconds: float) -> Peer:
     answers: Dict[str, Any] = {}
 
@@ -125,12 +130,14 @@ class Site:
 
     def fence_if_superseded(self, config: Config, peer: Peer) -> bool:
         def fence(current: Config) -> None:
-            if not is_standby(current) and generation_of(current) < generation_of(peer.config):
+            if is_superseded(current, peer):
                 detach(current, "fenced")
                 log("fenced this site, because %s has been promoted" % self.settings.peer["cluster"])
 
-        if is_standby(config) or generation_of(config) >= generation_of(peer.config):
+        if not is_superseded(config, peer):
             return False
+        if os.path.exists(self.token):  # first, because etcd may have no quorum
+            os.unlink(self.token)
         self.edit(fence)
         self.wake_patroni()
         return True
@@ -219,8 +226,8 @@ class SiteWatch:
 
     def stop_superseded_primary(self, peer: Peer) -> None:
         """For a Patroni that hangs, or continues without etcd in failsafe mode."""
-        is_superseded = state_of(self.config).get("detached") or generation_of(self.config) < generation_of(peer.config)
-        if not (is_superseded and self.activity.connection and self.activity.sample.get("standby") is False):
+        is_fenced = state_of(self.config).get("detached") or is_superseded(self.config, peer)
+        if not (is_fenced and self.activity.connection and self.activity.sample.get("standby") is False):
             self.superseded = 0
         elif not self.superseded:
             self.superseded = time.monotonic()

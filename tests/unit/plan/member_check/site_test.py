@@ -1,7 +1,6 @@
 """The role of a site and its fence, with etcd and the other site replaced. The scenario `standby-site` runs them."""
 
 import json
-import os
 import tempfile
 import unittest
 from unittest import mock
@@ -84,7 +83,15 @@ class Fence(unittest.TestCase):
         config = self.site.config()
         self.assertEqual((config["howdah_site"]["detached"], "host" in config["standby_cluster"], "pause" in config), ("fenced", False, False))
         self.assertEqual(self.pre_promote(NOBODY), "refused")
-        self.assertTrue(os.path.exists(self.site.token))
+
+    def test_a_standby_site_fences_nothing(self):
+        self.assertEqual(self.pre_promote(peer("standby_leader", generation=5)), "promoted")
+
+    def test_a_member_that_cannot_write_the_fence_no_longer_confirms_its_site(self):
+        self.site.release()
+        with mock.patch.object(self.site, "edit", side_effect=ConnectionError), self.assertRaises(ConnectionError):
+            self.site.fence_if_superseded({}, peer("primary", generation=5))
+        self.assertEqual(self.pre_promote(NOBODY), "waits")
 
     def test_a_standby_follows_the_leader_until_the_primary_site_diverges(self):
         watch = SiteWatch(self.settings, None)

@@ -2,7 +2,9 @@
 
 #include "core/plan/site/site_digests.h"
 #include "core/project/connection_string.h"
+#include "core/workflow/pull/merge_secrets.h"
 #include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/workflow/site/two_sites.h"
 
 #include <gmock/gmock.h>
@@ -72,6 +74,9 @@ TEST_F(LinkSites, RefusesSitesThatDoNotBelongTogether)
     other = west;
     other.secrets.insert(secret_name::authority, east.secrets.value(secret_name::authority));
     EXPECT_FALSE(linkSites(east, other, facts, false));
+    other = east;
+    other.project.peerSite = {};
+    EXPECT_EQ(linkSites(other, west, facts, false).error().code, "site-role");
     demoteEast();
     EXPECT_EQ(linkSites(east, west, facts, false).error().code, "site-role");
 }
@@ -114,6 +119,23 @@ TEST_F(LinkSites, AProjectFromBeforeTheLinkCannotRemoveARunningSite)
     report(east, {});
     demoteEast();
     EXPECT_EQ(siteStepsOf(deploy(stale)), "site-role");
+}
+
+TEST_F(LinkSites, AnOldCopyOfTheOtherSitesCaIsRefusedAndPullDropsIt)
+{
+    Simulation alice(east.project, facts);
+    alice.inputs = inputsOf(east);
+    recordAs(alice, "alice");
+    alice.inputs.secrets.insert(secret_name::peerAuthority, Secret(QByteArray("new CA of west\n")));
+    recordAs(alice, "alice");
+    facts = alice.facts;
+    EXPECT_EQ(siteStepsOf(deploy(east)), "stale-files");
+
+    Pulled pulled;
+    pulled.project = east.project;
+    pulled.record = recordIn(facts, "prod").record;
+    EXPECT_TRUE(mergeSecrets(pulled, alice.inputs.secrets).value().secrets.contains(secret_name::peerAuthority));
+    EXPECT_TRUE(mergeSecrets(pulled, east.secrets).value().secrets.keys().filter("peer/").isEmpty());
 }
 
 TEST_F(LinkSites, ConnectionStringsNameBothSites)

@@ -1,5 +1,6 @@
 #include "core/workflow/site/site_workflows.h"
 
+#include "core/project/availability/pooler.h"
 #include "core/workflow/upgrade/upgrade_workflow.h"
 #include "tests/unit/workflow/site/two_sites.h"
 
@@ -109,6 +110,33 @@ TEST_F(Sites, ARebuildKeepsTheDataUnlessItsLossIsConfirmed)
     const QDateTime now(QDate(2026, 5, 1), QTime(2, 0), Qt::UTC);
     EXPECT_EQ(withNewRepositoryPaths(withNewRepositoryPaths(west.project, now), now.addDays(1)).backup.path,
               "/west/rebuilt-20260502-020000");
+}
+
+TEST_F(Sites, EveryChangeOfRoleRestartsThePoolers)
+{
+    east.project.pooler.enabled = west.project.pooler.enabled = true;
+    west.project.hosts.back().roles.insert(Role::Haproxy);
+    EXPECT_THAT(siteStepsOf(switchTo("west")), testing::HasSubstr("pg4/promote pg5/pooler lb1/pooler"));
+    EXPECT_EQ(siteStepsOf(prepare(SitePromoteWorkflow(), west).plan), "pg4/promote pg5/pooler");
+    promoteWest(true);
+    EXPECT_EQ(siteStepsOf(prepare(SitePromoteWorkflow(), west).plan), "pg5/pooler");
+    facts["pg5"].units[primaryPooler(west.project).unit].activeSince = 6;
+    EXPECT_EQ(siteStepsOf(prepare(SitePromoteWorkflow(), west).plan), "");
+    EXPECT_THAT(siteStepsOf(rejoin(east).plan), testing::HasSubstr("lb1/pooler"));
+}
+
+TEST_F(Sites, ASiteRejoinsAPrimaryThatHasRemovedIt)
+{
+    promoteWest(false);
+    west.project.peerSite = {};
+    EXPECT_THAT(siteStepsOf(rejoin(east).plan), EndsWith("pg2/forget"));
+}
+
+TEST_F(Sites, AProjectWithoutTheStandbySiteCannotUpgrade)
+{
+    set(east, "howdah_site_deployment", QJsonObject{{"peer", "d1"}});
+    east.project.peerSite = {};
+    EXPECT_EQ(siteStepsOf(prepare(UpgradeWorkflow({18, {}}, {}), east).plan), "site-outdated");
 }
 
 TEST_F(Sites, AStandbySiteRefusesWhatNeedsAPrimary)
