@@ -46,6 +46,13 @@ std::set<int> portsAdmitting(PortSource source, const Project &project, const Ho
     return numbers;
 }
 
+QStringList networksAdmitted(const ServicePort &port, const Project &project)
+{
+    const bool isForPeer = port.user == PortUser::Postgres || port.user == PortUser::PatroniRest;
+    return (isForPeer ? peerSources(project) : QStringList())
+           + (isForClients(port, project) ? project.postgres.clientNetworks : QStringList());
+}
+
 } // namespace
 
 QStringList sourcesOf(const Host &host, const ClusterFacts &facts)
@@ -101,14 +108,8 @@ std::vector<FirewallRule> neededAccess(const Project &project, const Host &host,
                     rules.push_back({source, {number}});
             }
         }
-        for (const QString &text : peerSources(project)) {
-            const std::optional<IpNetwork> network = parseIpNetwork(text);
-            if (network && (port->user == PortUser::Postgres || port->user == PortUser::PatroniRest))
-                rules.push_back({sourceText(*network), {number}});
-        }
-        for (const QString &text : project.postgres.clientNetworks) {
-            const std::optional<IpNetwork> network = parseIpNetwork(text);
-            if (network && isForClients(*port, project))
+        for (const QString &text : networksAdmitted(*port, project)) {
+            if (const std::optional<IpNetwork> network = parseIpNetwork(text))
                 rules.push_back({sourceText(*network), {number}});
         }
     }

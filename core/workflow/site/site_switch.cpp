@@ -228,9 +228,7 @@ Outcome SiteSwitchWorkflow::verify(const Prepared &prepared, const RunReport &re
                             .trimmed();
         return {failure};
     }
-    Snapshot after = prepared;
-    after.facts = session.poll(stop);
-    const auto [from, to] = sitesOf(after);
+    const auto [from, to] = sitesOf({prepared.project, {}, session.poll(stop), {}, {}});
     Outcome outcome{std::nullopt, WorkflowText::tr("the primary site is %1, and the standby site is %2")
                                       .arg(to.project.cluster, from.project.cluster)};
     QStringList open;

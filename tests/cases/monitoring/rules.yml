@@ -10,7 +10,11 @@ groups:
   - record: howdah:host_up
     expr: max by (cluster, host) (up{job="demo-node"} or up{job="demo-patroni"} or up{job="demo-etcd"} or up{job="demo-haproxy"})
   - record: howdah:leader
-    expr: max by (cluster, host) (patroni_primary{job="demo-patroni"} == 1 and patroni_postgres_running{job="demo-patroni"} == 1)
+    expr: max by (cluster, host) (patroni_standby_leader{job="demo-patroni"} + patroni_primary{job="demo-patroni"} == 1 and patroni_postgres_running{job="demo-patroni"} == 1)
+  - record: howdah:standby_site
+    expr: |
+      max by (cluster) (howdah_site_standby{job="demo-node"}) == 1
+      or howdah:standby_site{cluster="demo"} unless on (cluster) howdah_site_standby{job="demo-node"}
   - record: howdah:quorum_lost
     expr: count by (cluster) (up{job="demo-etcd"}) unless on (cluster) etcd_server_has_leader{job="demo-etcd"} == 1
   - record: howdah:etcd_silent
@@ -25,6 +29,7 @@ groups:
       and on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="sql"} < 90
   - record: howdah:streaming_replicas
     expr: |
+      sum by (cluster) (patroni_postgres_streaming{job="demo-patroni"} unless on (cluster, host) howdah:leader{cluster="demo"}) and howdah:standby_site{cluster="demo"} or
       sum by (cluster) (howdah_postgres_standby_streaming{job="demo-node"} and on (cluster, host) howdah:writer{cluster="demo"})
       or howdah:streaming_replicas{cluster="demo"}
   # A member was lost while it was the leader, which a switchover never causes. The offset allows for scrapes that have not timed out yet.
@@ -455,6 +460,58 @@ groups:
       summary: "keepalived on {{ $labels.host }} has not been running for at least 2 minutes. The virtual IP cannot move to this host."
       next_step: "Check its log with howdahctl logs --of keepalived, then deploy to start it."
 
+  # The two sites, as the member checks see them. Only a member that is being promoted knows that it waits for confirmation.
+  - record: howdah:site_condition
+    expr: max by (cluster, condition) (howdah_site_condition{job="demo-node"}) == 1
+  - alert: site-two-writers
+    expr: howdah:site_condition{cluster="demo", condition="two-writers"}
+    labels: {severity: problem}
+    annotations:
+      summary: "Both demo and west accept writes."
+      next_step: "Stop the clients of the site that should be the standby, and its members."
+  - alert: site-unconfirmed
+    expr: howdah:site_condition{cluster="demo", condition="unconfirmed"}
+    for: 30s
+    labels: {severity: problem}
+    annotations:
+      summary: "demo is read-only after a cold start, because west does not respond as a standby site."
+      next_step: "Restore the connection to west. If you know that nobody has promoted it, run howdahctl site PROJECT release."
+  - alert: site-detached
+    expr: howdah:site_condition{cluster="demo", condition="detached"}
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: "The data of demo and west has diverged, so there is no standby site."
+      next_step: "Rebuild the site that is not the primary with howdahctl site PROJECT rejoin."
+  - alert: site-switch
+    expr: howdah:site_condition{cluster="demo", condition="switching"}
+    for: 2m
+    labels: {severity: problem}
+    annotations:
+      summary: "A switch between demo and west has not been completed."
+      next_step: "Complete it, or cancel it, with howdahctl site PROJECT switch."
+  - alert: site-disconnected
+    expr: howdah:site_condition{cluster="demo", condition="disconnected"}
+    for: 2m
+    labels: {severity: problem}
+    annotations:
+      summary: "There has been no streaming replication between demo and west for at least 2 minutes."
+      next_step: "Run howdahctl status for both sites. Only if the primary site is lost, promote the standby with howdahctl site PROJECT promote."
+  - alert: site-outdated
+    expr: howdah:site_condition{cluster="demo", condition="outdated"}
+    for: 30m
+    labels: {severity: warning}
+    annotations:
+      summary: "demo and west were deployed with different hosts, users or passwords."
+      next_step: "Update both with howdahctl deploy PROJECT --peer FILE."
+  - alert: site-lag
+    expr: min by (cluster) (howdah_site_lag_seconds{job="demo-node"}) >= 60
+    for: 1m
+    labels: {severity: warning}
+    annotations:
+      summary: "The standby site lags by {{ $value | humanizeDuration }}."
+      next_step: "Check the network between the sites, and the log of the standby leader."
+
   # What a restore needs. Only the leader checks it, so a finding lasts until a later check completes.
   - record: howdah:repository_finding
     expr: |
@@ -593,14 +650,14 @@ groups:
 
   # Archiving and backups.
   - alert: archiving
-    expr: howdah:archiving_stopped{cluster="demo"}
+    expr: howdah:archiving_stopped{cluster="demo"} unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 1m
     labels: {severity: problem}
     annotations:
       summary: "WAL archiving on {{ $labels.host }} is failing or stalled. WAL files waiting: {{ $value }}. These changes cannot be restored."
       next_step: "Check the repository, and the pgBackRest and PostgreSQL logs on that host. Do not delete files in pg_wal."
   - alert: archiving
-    expr: howdah:archive_waiting_seconds{cluster="demo"} >= 120
+    expr: howdah:archive_waiting_seconds{cluster="demo"} >= 120 unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 1m
     labels: {severity: warning}
     annotations:
@@ -629,21 +686,21 @@ groups:
   - alert: backup-missing
     expr: |
       max by (cluster, repo) (howdah:backup_timestamp_seconds{cluster="demo"}) == 0
-      unless on (cluster) howdah_backup_running{job="demo-node"} == 1
+      unless on (cluster) howdah_backup_running{job="demo-node"} == 1 unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 15m
     labels: {severity: problem}
     annotations:
       summary: "Repository {{ $labels.repo }} has no backup. Archived WAL cannot be restored without one."
       next_step: "Run howdahctl backup with --type full --repo {{ $labels.repo }}."
   - alert: backup-overdue
-    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="demo", repo="1", type="full"} > 0) > 648000
+    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="demo", repo="1", type="full"} > 0) > 648000 unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 15m
     labels: {severity: warning, repo: "1", type: full }
     annotations:
       summary: "The newest full backup in repository 1 is {{ $value | humanizeDuration }} old, so a scheduled one is overdue."
       next_step: "Check journalctl -u 'pgbackrest_*' on the leader, then run howdahctl backup with --type full --repo 1."
   - alert: backup-overdue
-    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="demo", repo="1", type="any"} > 0) > 129600
+    expr: time() - max by (cluster) (howdah:backup_timestamp_seconds{cluster="demo", repo="1", type="any"} > 0) > 129600 unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 15m
     labels: {severity: warning, repo: "1", type: any }
     annotations:
@@ -683,7 +740,7 @@ groups:
   - alert: restore-test-overdue
     expr: |
       time() - max by (cluster, repo) (howdah_restore_test_timestamp_seconds{job="demo-node"}) > 691200
-      and on (cluster) time() - howdah_restore_test_scheduled_timestamp_seconds{job="demo-node"} > 691200 < time()
+      and on (cluster) time() - howdah_restore_test_scheduled_timestamp_seconds{job="demo-node"} > 691200 < time() unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 15m
     labels: {severity: warning}
     annotations:

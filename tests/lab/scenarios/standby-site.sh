@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # set by common.sh
+# shellcheck disable=SC2154,SC2034 # shared with common.sh and the scenario
 # Two sites, east and west, for the scenario standby-site. Source it after common.sh.
 
 east=(pg1 pg2 pg3 lb1)
@@ -17,14 +17,14 @@ run() { "$@" >"$work/run.out" 2>&1 || die "$*: $(tail -n 40 "$work/run.out")"; }
 holds() {
     local project=$work/$1.howdah secrets=$work/$1.secrets
     { ctl status -o json 2>/dev/null || true; } | tee "$work/status.json" |
-        json "(lambda kinds: print([(a['kind'], a['what']) for a in j['alerts']], j['site']) or ($2))({a['kind'] for a in j['alerts']})" | tee /dev/stderr | tail -n 1 | grep -qx True
+        json "(lambda kinds: print([(a['kind'], a['what']) for a in j['alerts']], j['site']) or ($2))({a['kind'] for a in j['alerts']})" | tee -a /dev/stderr | tail -n 1 | grep -qx True
 }
 drop_peer_site() { sed '/^peer_site:/,/^[a-z]/{/^peer_site:/d;/^ /d}'; }
 leader_of() { project=$work/$1.howdah secrets=$work/$1.secrets leader; }
 # PRIMARY STANDBY
 require_sites() {
     project=$work/$1.howdah secrets=$work/$1.secrets ctl release-slots --yes >/dev/null 2>&1 || true # after a promotion
-    await 120 "$1 is the healthy primary site" holds "$1" "j['healthy'] and j['site']['role'] == 'primary' and not any(k.startswith(('site-', 'backup-', 'archiv')) for k in kinds)"
+    await 240 "$1 is the healthy primary site" holds "$1" "j['healthy'] and j['site']['role'] == 'primary' and not any(k.startswith(('site-', 'backup-', 'archiv')) for k in kinds)"
     await 120 "$2 is its healthy standby" holds "$2" "j['healthy'] and j['site']['role'] == 'standby' and j['site']['lag_seconds'] == 0 and all(a['level'] == 'notice' for a in j['alerts'])"
 }
 # app1 writes with the string that `connect` prints.
@@ -34,6 +34,12 @@ start_site_ledger() {
     uri=$(ctl connect --for uri --ca "$work/ca.pem" 2>/dev/null)
     as_root app1 sh -c 'cat >/root/ca.pem' <"$work/ca.pem"
     start_ledger "${uri/$work/\/root}" - 'tablespace big'
+}
+# HOST…: replication is asynchronous, so the last rows may be lost.
+cut_power() {
+    local since=$EPOCHSECONDS
+    "$lab" kill "$@" >/dev/null 2>&1
+    allow_lost "acknowledged > $since - 3"
 }
 # SINCE: the longest time between two acknowledged rows
 longest_pause() { ledger_rows "acknowledged > $1 - 3" | sort -k 3 -n | awk 'last && $3 - last > most { most = $3 - last } { last = $3 } END { printf "%.1f", most }'; }

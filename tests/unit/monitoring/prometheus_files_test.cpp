@@ -102,7 +102,8 @@ TEST(PrometheusFiles, NothingIsExpectedOfWhatTheProjectLacks)
 TEST(PrometheusFiles, BackupsAreOverdueTwelveHoursAfterTheLongestGap)
 {
     const auto deadline = [](const char *type, int hours) {
-        return HasSubstr(QStringLiteral("type=\"%1\"} > 0) > %2\n").arg(type).arg((hours + 12) * 3600).toStdString());
+        return HasSubstr(
+            QStringLiteral("type=\"%1\"} > 0) > %2 unless").arg(type).arg((hours + 12) * 3600).toStdString());
     };
     Project project = rulesSample();
     EXPECT_THAT(rulesOf(project), testing::AllOf(deadline("full", 7 * 24), deadline("any", 24)));

@@ -92,7 +92,7 @@ def ask_peer(settings: Settings, seconds: float) -> Peer:
         thread.join(max(0, deadline - time.monotonic()))
     found = dict(answers)
     # A member that is cut off from its etcd reports an old configuration.
-    newest = max(found.values(), key=lambda answer: (generation_of(answer[2]), answer[0], answer[1].get("dcs_last_seen", 0)), default=(0, 0, {}))
+    newest: Any = max(found.values(), key=lambda answer: (generation_of(answer[2]), answer[0], answer[1].get("dcs_last_seen", 0)), default=(0, 0, {}))
     return Peer({name: answer[1] for name, answer in found.items()}, next((name for name in sorted(found) if found[name][0]), ""), newest[2])
 
 
