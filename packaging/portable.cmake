@@ -1,6 +1,6 @@
 # One folder with both programs and what they need, for any distribution whose glibc is not older than this machine's.
 #
-#   cmake -DBUILD=build/package -DFOLDER=build/packages/howdah-0.1.0-linux-x86_64 -P packaging/portable.cmake
+#   cmake -DBUILD=build/package -DFOLDER=build/packages/howdah-VERSION-linux-x86_64 -P packaging/portable.cmake
 #
 # bin finds lib by its own place ($ORIGIN), so the folder can lie anywhere.
 cmake_minimum_required(VERSION 3.25)

@@ -1,4 +1,4 @@
-# HOWDAH_VERSION: what the programs say of themselves, "0.1.0 (1a2b3c4)" where they are built from git, else the bare number of project().
+# HOWDAH_VERSION: what the programs say of themselves, "0.9.0 (1a2b3c4)" where they are built from git, else the bare number of project().
 # HOWDAH_BUILD_NUMBER: tells packages of one version apart; a later commit has the greater one.
 
 include_guard(GLOBAL)
