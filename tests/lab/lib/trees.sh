@@ -9,6 +9,10 @@ readonly TREE_BASE_PACKAGES=systemd,systemd-sysv,dbus,openssh-server,sudo,python
 readonly TREE_SERVICES_PACKAGES='apt-cacher-ng haproxy python3-moto python3-flask python3-flask-cors'
 readonly TREE_UPGRADE_PACKAGES='postgresql-15 postgresql-15-postgis-3 postgresql-15-postgis-3-scripts pgbouncer rsync'
 
+readonly TREE_NEWEST_PACKAGES='postgresql-18 postgresql-18-postgis-3 postgresql-18-postgis-3-scripts postgresql-18-timescaledb patroni
+    etcd-server etcd-client pgbackrest pgbouncer haproxy keepalived prometheus prometheus-alertmanager prometheus-node-exporter
+    python3-etcd curl locales rsync xfsprogs'
+
 tree_stack_packages() {
     local common='postgresql patroni etcd-server etcd-client pgbackrest haproxy xfsprogs python3-etcd curl'
     case $1 in
@@ -23,9 +27,9 @@ tree_directories() {
         12 | 13) printf '%s/base-%s' "$TREES" "$1" ;;
         12-stack | 13-stack) printf '%s/stack-%s:%s/base-%s' "$TREES" "${1%-stack}" "$TREES" "${1%-stack}" ;;
         13-upgrade) printf '%s/upgrade-13:%s' "$TREES" "$(tree_directories 13-stack)" ;;
-        services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
+        13-newest | services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
         *)
-            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, ${SYSTEMS// /, }"
+            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, 13-newest, ${SYSTEMS// /, }"
             printf '%s/%s:%s/base-%s' "$TREES" "$1" "$TREES" "$(system_base "$1")" ;;
     esac
 }
@@ -35,6 +39,7 @@ tree_recipe() {
         12 | 13) printf '%s %s ' "$TREE_BASE_PACKAGES" "$(mirror_sources "$(codename_of "$1")")" && cat "$LAB_SOURCE/files/base-setup" ;;
         12-stack | 13-stack) tree_stack_packages "${1%-stack}" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-${1%-stack}.recipe" ;;
         13-upgrade) printf '%s' "$TREE_UPGRADE_PACKAGES" && cat "$TREES/stack-13.recipe" ;;
+        13-newest) printf '%s' "$TREE_NEWEST_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
         services) printf '%s' "$TREE_SERVICES_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
         stores) stores_recipe ;;
         *) system_recipe "$1" ;;
@@ -61,7 +66,7 @@ tree_need() {
             12 | 13) ;;
             12-stack | 13-stack) tree_need "${name%-stack}" ;;
             13-upgrade) tree_need 13-stack ;;
-            services | stores) tree_need 13 ;;
+            13-newest | services | stores) tree_need 13 ;;
             *) tree_need "$(system_base "$name")" ;;
         esac
         tree_ready "$name" || tree_build "$name"
@@ -87,6 +92,7 @@ tree_build() {
         services) tree_build_layer 13 "$path" "$TREE_SERVICES_PACKAGES" ;;
         *-stack) tree_build_layer "${name%-stack}" "$path" "$(tree_stack_packages "${name%-stack}")" ;;
         13-upgrade) tree_build_upgrade "$path" ;;
+        13-newest) tree_build_newest "$path" ;;
         stores) stores_build "$path" ;;
         *) system_build "$name" "$path" ;;
     esac >"$path.log" 2>&1 || {
@@ -127,11 +133,25 @@ tree_build_layer() {
     rmdir "$path.root"
 }
 
-# Debian 13 with Debian 12's PostgreSQL 15 next to its own 17. The low priority keeps every other package at Debian 13's version.
+# PATH CODENAME: adds that release with a low priority, which keeps every other package at Debian 13's version.
+tree_add_release() {
+    mkdir -p "$1.new/etc/apt/"{sources.list.d,preferences.d,apt.conf.d}
+    mirror_sources "$2" >"$1.new/etc/apt/sources.list.d/$2.list"
+    printf 'Package: *\nPin: release n=%s*\nPin-Priority: 100\n' "$2" >"$1.new/etc/apt/preferences.d/$2"
+    # As on this machine, whose mirror may be a snapshot. The lists of Debian testing expire after a week.
+    apt-config dump Acquire::Check-Valid-Until >"$1.new/etc/apt/apt.conf.d/90$2"
+}
+
+# Debian 13 with Debian 12's PostgreSQL 15 next to its own 17.
 tree_build_upgrade() {
-    mkdir -p "$1.new/etc/apt/"{sources.list.d,preferences.d}
-    mirror_sources bookworm >"$1.new/etc/apt/sources.list.d/bookworm.list"
-    printf 'Package: *\nPin: release n=bookworm*\nPin-Priority: 100\n' >"$1.new/etc/apt/preferences.d/bookworm"
+    tree_add_release "$1" bookworm
     tree_build_layer 13-stack "$1" "$TREE_UPGRADE_PACKAGES" || return
     rm -f "$1.new/etc/systemd/system/multi-user.target.wants/"{pgbouncer,rsync,postgresql}.service
+}
+
+# Debian 13 with the cluster's programs, and their dependencies, from Debian testing.
+tree_build_newest() {
+    tree_add_release "$1" forky
+    tree_build_layer 13 "$1" "--target-release forky $TREE_NEWEST_PACKAGES" || return
+    rm -f "$1.new/etc/systemd/system/multi-user.target.wants/"{pgbouncer,keepalived,rsync,postgresql,prometheus*}.service
 }

@@ -9,6 +9,14 @@ source "$root/tests/lab/scenarios/virtual-ip.sh"
 # shellcheck source-path=SCRIPTDIR source=ledger.sh
 source "$root/tests/lab/scenarios/ledger.sh"
 
+system=13-upgrade
+
+# The version of PostgreSQL, and where the packages come from.
+use_packages() {
+    [[ $system != 13-* ]] || use_old_version
+    [[ $system != 13-newest ]] || edit "p['postgres']['version'] = 18"
+}
+
 use_full_cluster() {
     cluster=full project=$work/full.howdah secrets=$work/full.secrets
     virtual_ip=$(lab_address 200)
@@ -18,15 +26,18 @@ use_full_cluster() {
 prepare_full_cluster() {
     "$lab" down >/dev/null 2>&1 || true
     rm -f "$work"/full.*
-    lab_up "$(printf '%s:13-upgrade,' "${members[@]}" lb1 lb2)app1:13-upgrade" --disk 4G,4G
+    lab_up "$(printf "%s:$system," "${members[@]}" lb1 lb2)app1:13-upgrade" --disk 4G,4G
     use_full_cluster
-    project "$cluster" --lb lb1,lb2 --extensions postgis --pooler --virtual-ip "$virtual_ip" --failover-preset normal
-    use_old_version
+    # The Red Hat family has no Prometheus in the lab, and no PostGIS for the version to upgrade to.
+    local extensions=postgis monitoring="{'prometheus': True, 'webhook': True}"
+    [[ $system != el* ]] || extensions='' monitoring='{}'
+    project "$cluster" --lb lb1,lb2 --extensions "$extensions" --pooler --virtual-ip "$virtual_ip" --failover-preset normal
+    use_packages
     edit "p['postgres'].update(wal_parent='/data2', temp_parent='/data2', tablespaces=[{'name': 'fast', 'parent': '/data2'}])
 p['patroni'].update(synchronous_mode='strict', self_fencing=True)
 p['haproxy']['read_fallback'] = True
 p['backup'].update(encrypt=True, test={'schedule': 'Sun *-*-* 05:00:00'}, second=dict(p['backup'], path='/full-second'))
-p['monitoring'] = {'prometheus': True, 'webhook': True}
+p['monitoring'] = $monitoring
 s = json.load(open('$secrets')) | {'monitoring/webhook-url': 'https://127.0.0.1:9/'}
 json.dump(s | {name.replace('backup/', 'backup2/'): value for name, value in s.items()}, open('$secrets', 'w'))"
 }

@@ -30,6 +30,17 @@ deb() {
     dpkg-deb -f "$file" Version | sed 's/^[0-9]*://; s/[-+].*//'
 }
 
+# debian_source PACKAGE: changes to $work/PACKAGE, and unpacks Debian 13's source of it into the directory "source" there
+debian_source() {
+    mkdir -p "$work/$1" "$work/apt-source"
+    cd "$work/$1" || return
+    rm -rf source
+    mirror_sources trixie | sed 's/^deb /deb-src /' >"$work/apt-source/sources"
+    apt_of source update
+    apt_of source source --download-only "$1"
+    dpkg-source --no-check -x "$1"_*.dsc source
+}
+
 # conda DIRECTORY PREFIX PACKAGES…: programs of conda-forge, linked for PREFIX. That is there only while this runs, and only for this process.
 conda() {
     rm -rf "$1"

@@ -272,6 +272,40 @@ $(unit haproxy.service restart)
 SPEC
 }
 
+# Debian 12's is too old for the pooler, and Debian 13's needs a newer C library, so its source is built.
+pack_pgbouncer() {
+    local root=$work/roots/pgbouncer version
+    if ! [ -x "$work/pgbouncer/source/pgbouncer" ]; then
+        (debian_source pgbouncer && cd source && ./configure --without-cares && make -j2 pgbouncer) >"$work/pgbouncer.log" 2>&1 ||
+            { tail -n 20 "$work/pgbouncer.log" >&2 && return 1; }
+    fi
+    version=$(find "$work/pgbouncer" -maxdepth 1 -name '*.dsc' | sed 's/.*_//; s/[-+].*//')
+    install -D -t "$root/usr/bin" "$work/pgbouncer/source/pgbouncer"
+    install -d "$root/usr/lib/systemd/system"
+    printf '%s\n' '[Service]' 'User=pgbouncer' 'ExecStart=/usr/bin/pgbouncer /etc/pgbouncer/pgbouncer.ini' '[Install]' \
+        'WantedBy=multi-user.target' >"$root/usr/lib/systemd/system/pgbouncer.service"
+    rpm_of "$COMMON" pgbouncer "$version-1PGDG.rhel9" "$root" <<SPEC
+Requires: openssl-libs
+%%
+%pre
+getent passwd pgbouncer >/dev/null || useradd -r -U -M pgbouncer
+$(unit pgbouncer.service restart)
+SPEC
+}
+
+pack_keepalived() {
+    local root=$work/roots/keepalived version
+    version=$(deb bookworm keepalived "$root/from")
+    install -D -t "$root/to/usr/sbin" "$root/from/usr/sbin/keepalived"
+    install -D -m 0644 -t "$root/to/usr/lib/systemd/system" "$root/from/lib/systemd/system/keepalived.service"
+    rpm_of "$APPSTREAM" keepalived "$version-1.el9" "$root/to" <<SPEC
+own 0755 root /etc/keepalived
+own 0755 root /usr/libexec/keepalived
+%%
+$(unit keepalived.service restart)
+SPEC
+}
+
 pack_rsync() {
     local root=$work/roots/rsync version
     version=$(deb bookworm rsync "$root/from")
@@ -304,16 +338,9 @@ pack_timescaledb() {
         return 0
     fi
     if ! [ -d "$work/timescaledb/out/usr/pgsql-17" ]; then
-        mkdir -p "$work/timescaledb"
         # shellcheck disable=SC2030,SC2031
         (
-            cd "$work/timescaledb"
-            mirror_sources trixie | sed 's/^deb /deb-src /' >"$work/apt-source.list"
-            mkdir -p "$work/apt-source"
-            cp "$work/apt-source.list" "$work/apt-source/sources"
-            apt_of source update
-            apt_of source source --download-only timescaledb
-            dpkg-source --no-check -x timescaledb_*.dsc source
+            debian_source timescaledb
             # shellcheck disable=SC2016
             unshare --mount --propagation private bash -ec '
                 mkdir -p /usr/pgsql-17
