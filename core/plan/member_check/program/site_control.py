@@ -20,15 +20,15 @@ from member_processes import log, replace_file
 from member_site import DEPLOYED, Config, Site, ask_peer, generation_of, is_standby, patroni_file, set_state, state_of
 
 
-class Refusal(Exception):
+class Stop(Exception):
     """The code of a pattern in core/run/diagnosis, and its argument."""
 
 
-def wait_until(is_done: Callable[[], Any], seconds: float, refusal: str) -> None:
+def wait_until(is_done: Callable[[], Any], seconds: float, failure: Stop) -> None:
     deadline = time.monotonic() + seconds
     while not is_done():
         if time.monotonic() > deadline:
-            raise Refusal(refusal)
+            raise failure
         time.sleep(0.1)
 
 
@@ -93,7 +93,7 @@ class Control(Site):
             try:
                 config = self.config()
                 if is_standby(config) or self.fence_if_superseded(config, peer):
-                    raise Refusal("site-is-standby " + self.settings.cluster)
+                    raise Stop("site-is-standby " + self.settings.cluster)
                 if is_warm or peer.leader_in("standby_leader") or self.etcd.below(self.directory).get("answer") == challenge:
                     self.release()
                     return
@@ -106,7 +106,7 @@ class Control(Site):
                 self.write("site-waiting", str(os.getpid()))
                 has_waited = True
             time.sleep(1)
-        raise Refusal("site-unconfirmed " + self.peer_name)
+        raise Stop("site-unconfirmed " + self.peer_name)
 
     def release(self) -> None:
         self.write(os.path.basename(self.token), "")
@@ -121,15 +121,15 @@ class Control(Site):
 
         peer = ask_peer(self.settings, 8)
         if not peer.leader_in("primary"):
-            raise Refusal("site-unreachable " + self.peer_name)
+            raise Stop("site-unreachable " + self.peer_name)
         if state_of(peer.config).get("alone"):
-            raise Refusal("site-diverged " + self.peer_name)
+            raise Stop("site-diverged " + self.peer_name)
         libc = peer.config.get(DEPLOYED, {}).get("libc")
         version = int(re.findall(r"\d+", subprocess.check_output([patroni_file(self.settings)["postgresql"]["bin_dir"] + "/postgres", "-V"]).decode())[0])
         if peer.leader_in("primary")["server_version"] // 10000 != version:
-            raise Refusal("site-version PostgreSQL %d" % (peer.leader_in("primary")["server_version"] // 10000))
+            raise Stop("site-version PostgreSQL %d" % (peer.leader_in("primary")["server_version"] // 10000))
         if libc and libc != os.confstr("CS_GNU_LIBC_VERSION"):
-            raise Refusal("site-version " + libc)
+            raise Stop("site-version " + libc)
         login = patroni_file(self.settings)["postgresql"]["authentication"]["replication"]
         login["user"] = login.pop("username")
         deadline = time.monotonic() + 30  # the other site may have yet to reload its rules
@@ -139,12 +139,12 @@ class Control(Site):
                 break
             except psycopg.Error as error:
                 if time.monotonic() > deadline:
-                    raise Refusal("site-login " + " ".join(str(error).split()))
+                    raise Stop("site-login " + " ".join(str(error).split()))
                 time.sleep(2)
         info = subprocess.run(["timeout", "60", "pgbackrest", "--config=" + self.settings.peer["repositories"], "--stanza=" + self.peer_name, "--output=json", "info"],
                               stdout=subprocess.PIPE, cwd="/").stdout.decode()
         if not info.startswith("[") or not any(stanza.get("db") for stanza in json.loads(info)):
-            raise Refusal("site-repository " + self.peer_name)
+            raise Stop("site-repository " + self.peer_name)
 
     def demote(self) -> None:
         """Patroni would stop the leader without a shutdown checkpoint, so it is paused first."""
@@ -158,16 +158,16 @@ class Control(Site):
             set_state(config, switch={"leader": self.settings.member, "end_lsn": (int(high, 16) << 32) + int(low, 16)})
 
         if not (self.leads_as("primary") or state_of(self.config()).get("switch", {}).get("leader") == self.settings.member):
-            raise Refusal("site-leader-changed " + self.settings.member)
+            raise Stop("site-leader-changed " + self.settings.member)
         if is_standby(self.edit(pause)):
             return
         self.wake_patroni()
-        wait_until(lambda: self.status().get("pause"), 60, "site-failed Patroni did not react; check its log")
+        wait_until(lambda: self.status().get("pause"), 60, Stop("site-failed Patroni did not react; check its log"))
         if postmaster_pid(self.settings):
             self.run_program("pg_ctl", "stop", "--mode=fast", "--timeout=240")
         control = self.run_program("pg_controldata")
         if not re.search(r"(?m)^Database cluster state: +shut down$", control):
-            raise Refusal("site-failed PostgreSQL did not shut down cleanly")
+            raise Stop("site-failed PostgreSQL did not shut down cleanly")
         high, low = re.findall(r"Latest checkpoint location: +(\w+)/(\w+)", control)[0]
         self.edit(follow)
         self.wake_patroni()
@@ -187,7 +187,7 @@ class Control(Site):
             login = patroni_file(self.settings)["restapi"]["authentication"]
             request(self.settings, self.settings.patroni_url + "/restart", {"timeout": 300}, login="%(username)s:%(password)s" % login)
         self.wake_all()
-        wait_until(lambda: "leader" in self.etcd.below(self.scope), 300, "site-failed Patroni did not react; check its log")
+        wait_until(lambda: "leader" in self.etcd.below(self.scope), 300, Stop("site-failed Patroni did not react; check its log"))
         self.resume()
         self.end_switch()
 
@@ -197,7 +197,7 @@ class Control(Site):
     def await_replay(self) -> None:
         """The position of the other site's shutdown checkpoint is on stdin."""
         end = int(sys.stdin.read())
-        wait_until(lambda: (self.status().get("xlog", {}).get("replayed_location") or 0) > end, 60, "site-behind " + self.settings.member)
+        wait_until(lambda: (self.status().get("xlog", {}).get("replayed_location") or 0) > end, 60, Stop("site-behind " + self.settings.member))
 
     def promote(self) -> None:
         """With the argument "alone", after a disaster."""
@@ -217,13 +217,13 @@ class Control(Site):
         peer = ask_peer(self.settings, 3)
         if is_standby(self.config()):
             if peer.leader_in("primary"):
-                raise Refusal("site-both-primary " + self.peer_name)
+                raise Stop("site-both-primary " + self.peer_name)
             if not self.leads_as("standby_leader"):
-                raise Refusal("site-leader-changed " + self.settings.member)
+                raise Stop("site-leader-changed " + self.settings.member)
         self.release()
         self.edit(change)
         self.wake_patroni()
-        wait_until(lambda: self.leads_as("primary"), 3600, "site-failed Patroni did not react; check its log")
+        wait_until(lambda: self.leads_as("primary"), 3600, Stop("site-failed Patroni did not react; check its log"))
         if is_alone:  # the replicas know only these passwords, which a rotation at the other site may have replaced
             logins = patroni_file(self.settings)["postgresql"]["authentication"]
             self.execute("SET synchronous_commit = local", "SET log_min_error_statement = panic",
@@ -238,7 +238,7 @@ class Control(Site):
 
     def follow(self) -> None:
         """A logical slot would retain WAL here for ever, because its consumer has moved."""
-        wait_until(lambda: self.status().get("replication_state") == "streaming", 180, "site-not-following " + self.settings.member)
+        wait_until(lambda: self.status().get("replication_state") == "streaming", 180, Stop("site-not-following " + self.settings.member))
         self.execute("SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_type = 'logical' AND NOT active")
 
     def end_switch(self) -> None:
@@ -247,12 +247,12 @@ class Control(Site):
 
     def stop_standby(self) -> None:
         if is_standby(self.config()):
-            raise Refusal("site-is-standby " + self.settings.cluster)
+            raise Stop("site-is-standby " + self.settings.cluster)
         self.edit(self.exclude_peer)
         self.wake_all()
         try:
-            wait_until(lambda: not (ask_peer(self.settings, 3).config.get("standby_cluster") or {}).get("host"), 20, "")
-        except Refusal:
+            wait_until(lambda: not (ask_peer(self.settings, 3).config.get("standby_cluster") or {}).get("host"), 20, Stop())
+        except Stop:
             log("%s has not confirmed that it is stopped, but it can no longer connect" % self.peer_name)
 
     def admit_peer(self) -> None:
@@ -268,8 +268,8 @@ class Control(Site):
 def main() -> int:
     try:
         getattr(Control(read_settings(sys.argv[1])), sys.argv[2].replace("-", "_"))()
-    except Refusal as refusal:
-        print("howdah-error %s" % refusal, file=sys.stderr)
+    except Stop as stop:
+        print("howdah-error %s" % stop, file=sys.stderr)
         return 1
     except (OSError, subprocess.SubprocessError) as error:
         print("howdah-error site-failed %s" % error, file=sys.stderr)

@@ -56,7 +56,7 @@ class Fence(unittest.TestCase):
                 self.site.pre_promote()
             except Waits:
                 return "waits"
-            except site_control.Refusal:
+            except site_control.Stop:
                 return "refused"
         return "promoted"
 

@@ -59,7 +59,7 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
     });
     red.sort();
     EXPECT_EQ(red.join(' ').toStdString(),
-              "drill failover failover-twelve recovery reinitialize-over restore upgrade-rollback");
+              "drill failover failover-twelve recovery reinitialize-over restore site-promote upgrade-rollback");
     startedByEnter.sort();
     EXPECT_EQ(startedByEnter.join(' ').toStdString(), "backup restore-test");
 }

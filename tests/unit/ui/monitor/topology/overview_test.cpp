@@ -22,7 +22,8 @@ protected:
     [[nodiscard]] std::string misplacedCards() const
     {
         const auto *graph = page_.findChild<ui::TopologyView *>();
-        const QList<ui::NodeCard *> cards = graph->findChildren<ui::NodeCard *>();
+        QList<ui::NodeCard *> cards = graph->findChildren<ui::NodeCard *>();
+        cards.removeIf([](const ui::NodeCard *card) { return card->isHidden(); }); // that of another site
         QStringList found;
         if (graph->verticalScrollBar()->isVisible() || graph->horizontalScrollBar()->isVisible())
             found << "a scroll bar";
