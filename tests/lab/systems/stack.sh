@@ -273,10 +273,11 @@ SPEC
 }
 
 # Debian 12's is too old for the pooler, and Debian 13's needs a newer C library, so its source is built.
+# libevent's resolver, which PGDG does not use either, fails on a host without a name server.
 pack_pgbouncer() {
     local root=$work/roots/pgbouncer version
     if ! [ -x "$work/pgbouncer/source/pgbouncer" ]; then
-        (debian_source pgbouncer && cd source && ./configure --without-cares && make -j2 pgbouncer) >"$work/pgbouncer.log" 2>&1 ||
+        (debian_source pgbouncer && cd source && ./configure --without-cares --disable-evdns && make -j2 pgbouncer) >"$work/pgbouncer.log" 2>&1 ||
             { tail -n 20 "$work/pgbouncer.log" >&2 && return 1; }
     fi
     version=$(find "$work/pgbouncer" -maxdepth 1 -name '*.dsc' | sed 's/.*_//; s/[-+].*//')
