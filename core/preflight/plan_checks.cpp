@@ -83,6 +83,13 @@ void addOtherServers(const Project &project, const ClusterFacts &facts, Prefligh
     }
 }
 
+bool lacksDevice(const Project &project, const Host *host)
+{
+    return host != nullptr && project.disks.mode == DiskMode::FormatAndMount
+           && std::ranges::any_of(project.disks.mountPoints,
+                                  [&](const QString &point) { return !host->devices.contains(point); });
+}
+
 } // namespace
 
 void fact_check::planned(const PreflightInput &input, PreflightItems &items)
@@ -95,6 +102,9 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
     for (const Error &error : wanted.blocked) {
         const QString host = hostIn(error.what, project);
         refused.insert(host);
+        // The wizard checks hosts before their disks are chosen, and validation reports a missing choice.
+        if (error.code == u"disk-missing" && lacksDevice(project, project.findHost(host)))
+            continue;
         items.problem(host, "plan", error.what, error.hint);
     }
     for (const Step &step : wanted.steps) {

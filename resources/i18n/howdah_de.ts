@@ -12787,6 +12787,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Cluster %1 als Klon von %2 anlegen</translation>
     </message>
     <message>
+        <source>Create cluster %1 as the standby site of %2</source>
+        <translation>Cluster %1 als Standby-Standort von %2 anlegen</translation>
+    </message>
+    <message>
         <source>Reduced durability</source>
         <translation>Geringere Dauerhaftigkeit</translation>
     </message>

@@ -10,6 +10,7 @@
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/repositories.h"
+#include "core/project/site/peer_site.h"
 #include "core/project/validation.h"
 
 #include <algorithm>
@@ -237,6 +238,9 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     if (context && clonesSource(*context) && plan.blocked.empty())
         summary.headline =
             SummaryText::tr("Create cluster %1 as a clone of %2").arg(project.cluster, project.backup.source.cluster);
+    if (context && !context->initialized && hasPeerSite(project) && plan.blocked.empty())
+        summary.headline = SummaryText::tr("Create cluster %1 as the standby site of %2")
+                               .arg(project.cluster, project.peerSite.cluster);
     if (!context || context->leader == nullptr)
         return summary;
     summary.postgresVersion = context->platformOf(*context->leader).postgresVersion;

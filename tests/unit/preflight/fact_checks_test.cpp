@@ -325,6 +325,16 @@ TEST(FactChecksOfFreshHosts, NothingIsInTheWay)
     }
 }
 
+TEST(FactChecksOfFreshHosts, ADiskThatIsNotChosenYetIsNoProblemOfTheHost)
+{
+    World world;
+    formatsNvme(world, "nvme-1", "");
+    world.project.hosts[1].devices.clear();
+    const std::vector<PreflightItem> told = notOk(checkFacts(world.input()));
+    EXPECT_TRUE(told.empty()) << shown(told);
+    EXPECT_FALSE(plan(world.project, world.facts, world.inputs).blocked.empty());
+}
+
 TEST(FactChecksOfFreshHosts, SecretsAreNotNeeded)
 {
     World world;

@@ -1,6 +1,7 @@
 #include "core/workflow/site/link_sites.h"
 
 #include "core/plan/site/site_digests.h"
+#include "core/plan/summary/plan_summary.h"
 #include "core/project/connection_string.h"
 #include "core/workflow/pull/merge_secrets.h"
 #include "tests/unit/plan/plan_text.h"
@@ -89,6 +90,7 @@ TEST_F(LinkSites, ASiteWithoutDataAlwaysStartsAsTheStandby)
     EXPECT_TRUE(waitsFor(fresh, "pg1/patroni", "pg1/site-check"));
     EXPECT_THAT(textOf(fresh, NewFiles::Whole).toStdString(), HasSubstr("standby_cluster:"));
     EXPECT_THAT(siteStepsOf(fresh), Not(HasSubstr("databases")));
+    EXPECT_THAT(summarizePlan(east.project, facts, fresh).headline.toStdString(), HasSubstr("west"));
 }
 
 TEST_F(LinkSites, ADeploymentNeverWritesTheRoleOfARunningSite)
