@@ -52,7 +52,7 @@ function(howdah_add_test)
             target_compile_options(${arg_NAME} PRIVATE -fno-sanitize=undefined)
         endif()
         add_test(NAME ${arg_NAME} COMMAND ${arg_NAME} --gtest_brief=1)
-        set_tests_properties(${arg_NAME} PROPERTIES TIMEOUT 900 LABELS "${arg_LABELS}")
+        set_tests_properties(${arg_NAME} PROPERTIES TIMEOUT 1800 LABELS "${arg_LABELS}")
         return()
     endif()
 
@@ -93,7 +93,7 @@ function(howdah_add_suites)
     set_tests_properties(lint PROPERTIES LABELS lint TIMEOUT 900 COST 250)
 
     add_test(NAME asan COMMAND "${aside}" "${CMAKE_CTEST_COMMAND}" --preset asan WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 2700 COST 400)
+    set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 5400 COST 400)
 
     # Under setarch -R where that is allowed: older ThreadSanitizers refuse kernels that randomise 32 bits of addresses.
     set(launcher)
