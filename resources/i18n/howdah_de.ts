@@ -14636,6 +14636,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Wiederherstellungsziel im Archiv suchen und die aktuellen Passwörter der Rollen sichern</translation>
     </message>
     <message>
+        <source>save the current role passwords</source>
+        <translation>die aktuellen Passwörter der Rollen sichern</translation>
+    </message>
+    <message>
         <source>remove %1 with its tablespaces and WAL</source>
         <translation>%1 samt Tablespaces und WAL entfernen</translation>
     </message>

@@ -4,6 +4,8 @@
 #include "core/plan/context.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/recipes/pooler/pooler_recipe.h"
+#include "core/plan/recipes/pooler/pooler_role.h"
+#include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
@@ -129,6 +131,12 @@ Command UpgradeCommands::pause() const
     return command.as(QStringLiteral("postgres")).within(400s).shownAs(QStringLiteral("patronictl pause"));
 }
 
+Command UpgradeCommands::savePasswords() const
+{
+    return program("upgrade.logins", "save", state_.leader)
+        .shownAs(WorkflowText::tr("save the current role passwords"));
+}
+
 Command UpgradeCommands::runPgUpgrade() const
 {
     const QString &leader = state_.leader;
@@ -208,10 +216,15 @@ Command UpgradeCommands::setSystemIdentifier() const
 std::vector<Command> UpgradeCommands::startLeader(bool isCertain) const
 {
     const PatroniSettings &patroni = snapshot_.project.patroni;
+    QJsonArray roles;
+    for (const PasswordRole &account : passwordRoles(snapshot_.project))
+        roles.append(account.role);
     return {startPatroni(state_.leader),
             program("upgrade.start", "start", state_.leader,
                     {{QStringLiteral("is_leader"), isCertain},
                      {QStringLiteral("is_rollback"), state_.isRollback},
+                     {QStringLiteral("roles"), roles},
+                     {QStringLiteral("pooler_sql"), hasPooler(snapshot_.project) ? poolerRoleSql() : QString()},
                      {QStringLiteral("stopped_file"), stoppedFile()},
                      {QStringLiteral("patience"), patroni.ttl + 2 * patroni.loopWait + 120}})
                 .shownAs(WorkflowText::tr("have Patroni start PostgreSQL, resume the cluster, and wait for a leader"))};

@@ -21,6 +21,8 @@ public:
     // These run on the leader.
     [[nodiscard]] Command prepare() const;
     [[nodiscard]] Command pause() const;
+    /// For a rollback; startLeader() sets them again.
+    [[nodiscard]] Command savePasswords() const;
     [[nodiscard]] Command runPgUpgrade() const;
     [[nodiscard]] Command send(const QStringList &replicas) const;
     [[nodiscard]] Command printPosition() const;

@@ -218,7 +218,7 @@ private:
     {
         isDown_ = true;
         then(state_.leader, "commit", WorkflowText::tr("Pause automatic failover"),
-             {commands_.pause(), commands_.writeState(UpgradePhase::Committed)});
+             {commands_.savePasswords(), commands_.pause(), commands_.writeState(UpgradePhase::Committed)});
         for (const QString &replica : std::as_const(replicas_))
             add(replica, "ready", WorkflowText::tr("Record the progress"),
                 {commands_.writeState(UpgradePhase::Committed)});

@@ -6,10 +6,10 @@ import sys
 from typing import Dict, List
 
 from howdah.access.apply import apply_access, deployed_state
-from howdah.process import output_of, run, values_of, write_synced
+from howdah.process import output_of, run, write_synced
 from howdah.restore.order import RESTORE
-from howdah.server.member import MEMBER, psql
-from howdah.server.passwords import patroni_passwords, set_passwords
+from howdah.server.member import MEMBER
+from howdah.server.passwords import live_verifiers, set_current_passwords
 from howdah.server.private import Server, unusable_databases
 
 
@@ -22,8 +22,7 @@ def live_state() -> Dict[str, List[str]]:
     if MEMBER.suffix == ".restoring" and os.path.exists(saved_state_file()):
         with open(saved_state_file()) as file:
             return dict(json.load(file))
-    verifiers = psql(MEMBER.live_socket, "SELECT rolname, rolpassword FROM pg_authid WHERE rolpassword IS NOT NULL")
-    return {"verifiers": values_of(verifiers.stdout), "unusable": sorted(unusable_databases(MEMBER.live_socket))}
+    return {"verifiers": live_verifiers(), "unusable": sorted(unusable_databases(MEMBER.live_socket))}
 
 
 def save_live_state() -> None:
@@ -46,11 +45,4 @@ def apply_users(server: Server, unusable: Dict[str, str]) -> List[str]:
 
 
 def apply_passwords(server: Server, logins: List[str]) -> None:
-    """The backup may predate a rotation. The running member's verifiers are preferred; Patroni's file has the passwords of its own roles."""
-    passwords = patroni_passwords()
-    live = live_state()["verifiers"]
-    passwords.update((role, verifier) for role, verifier in zip(live[::2], live[1::2]) if role in RESTORE.roles or role in logins)
-    # The backup may also predate the pooler, or come from a cluster that had one: pg_hba.conf would no longer restrict that role.
-    output_of(psql(server.socket, RESTORE.pooler_sql or
-                   "SELECT 'ALTER ROLE howdah_pooler NOLOGIN' FROM pg_roles WHERE rolname = 'howdah_pooler' \\gexec\n"))
-    set_passwords(server.socket, passwords)
+    set_current_passwords(server.socket, live_state()["verifiers"], RESTORE.roles + logins, RESTORE.pooler_sql)

@@ -11,13 +11,12 @@ import os
 import ssl
 import sys
 import time
-from typing import Any, Callable, Dict, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional, Tuple
 
-from howdah.access.apply import apply_access, deployed_state
 from howdah.order import Order
 from howdah.server.member import MEMBER, patroni_file
-from howdah.server.passwords import patroni_passwords, set_passwords
 from howdah.upgrade.common import print_report, query_values, run_in_scratch
+from howdah.upgrade.logins import keep_logins
 from howdah.upgrade.order import UPGRADE
 
 
@@ -25,6 +24,8 @@ class StartOrder(Order):
     is_rollback: bool
     stopped_file: str
     patience: int  # seconds
+    roles: List[str]  # those whose passwords Howdah sets
+    pooler_sql: str
 
 
 START = StartOrder()
@@ -97,10 +98,7 @@ def start_as_primary() -> None:
     wait_until(lambda: read_patroni("/patroni").get("state") == "running", "PostgreSQL does not start")
     if START.is_rollback:
         query_values("SELECT pg_promote(true, 3600) WHERE pg_is_in_recovery()")
-        set_passwords(MEMBER.live_socket, patroni_passwords())
-        users = deployed_state()
-        if users is not None:
-            apply_access(MEMBER.live_socket, users, {})
+        keep_logins(START.roles, START.pooler_sql)
 
 
 def start_leader(_: str) -> None:
