@@ -14636,10 +14636,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Wiederherstellungsziel im Archiv suchen und die aktuellen Passwörter der Rollen sichern</translation>
     </message>
     <message>
-        <source>save the current role passwords</source>
-        <translation>die aktuellen Passwörter der Rollen sichern</translation>
-    </message>
-    <message>
         <source>remove %1 with its tablespaces and WAL</source>
         <translation>%1 samt Tablespaces und WAL entfernen</translation>
     </message>
@@ -20221,6 +20217,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Get the current project with howdahctl pull.</source>
         <translation>Holen Sie das aktuelle Projekt mit howdahctl pull.</translation>
+    </message>
+    <message>
+        <source>save the current role passwords</source>
+        <translation>die aktuellen Passwörter der Rollen sichern</translation>
     </message>
 </context>
 <context>
