@@ -20222,6 +20222,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>save the current role passwords</source>
         <translation>die aktuellen Passwörter der Rollen sichern</translation>
     </message>
+    <message>
+        <source>Your secrets lack the current passwords of these roles: %1. If PostgreSQL on %2 does not respond, rotate them after the rollback.</source>
+        <translation>In Ihren Secrets fehlen die aktuellen Passwörter dieser Rollen: %1. Wenn PostgreSQL auf %2 nicht antwortet, wechseln Sie sie nach dem Rollback.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>

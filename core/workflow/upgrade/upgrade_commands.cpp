@@ -14,6 +14,7 @@
 #include "core/workflow/restore/copies/kept_copy_workflow.h"
 #include "core/workflow/workflow_text.h"
 
+#include <QJsonDocument>
 #include <QRegularExpression>
 
 #include <algorithm>
@@ -131,9 +132,15 @@ Command UpgradeCommands::pause() const
     return command.as(QStringLiteral("postgres")).within(400s).shownAs(QStringLiteral("patronictl pause"));
 }
 
-Command UpgradeCommands::savePasswords() const
+Command UpgradeCommands::savePasswords(const std::optional<QMap<QString, Secret>> &rotated) const
 {
+    QJsonObject verifiers;
+    for (const QString &role : rotated ? rotated->keys() : QStringList())
+        verifiers.insert(role, QString::fromUtf8(rotated->value(role).reveal()));
     return program("upgrade.logins", "save", state_.leader)
+        .direct()
+        .within(5min)
+        .withSecretInput(Secret(rotated ? QJsonDocument(verifiers).toJson(QJsonDocument::Compact) : QByteArray("null")))
         .shownAs(WorkflowText::tr("save the current role passwords"));
 }
 

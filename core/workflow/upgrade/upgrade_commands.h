@@ -21,8 +21,9 @@ public:
     // These run on the leader.
     [[nodiscard]] Command prepare() const;
     [[nodiscard]] Command pause() const;
-    /// For a rollback; startLeader() sets them again.
-    [[nodiscard]] Command savePasswords() const;
+    /// For a rollback; startLeader() sets them again. If the server does not respond, `rotated` is saved instead; without that, the
+    /// passwords that an earlier run has saved remain.
+    [[nodiscard]] Command savePasswords(const std::optional<QMap<QString, Secret>> &rotated) const;
     [[nodiscard]] Command runPgUpgrade() const;
     [[nodiscard]] Command send(const QStringList &replicas) const;
     [[nodiscard]] Command printPosition() const;

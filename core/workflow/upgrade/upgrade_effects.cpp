@@ -4,6 +4,7 @@
 #include "core/base/moment.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/plan/client_guard/client_guard.h"
+#include "core/workflow/upgrade/rotated_passwords.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -114,6 +115,11 @@ void addRollbackEffects(OperationForecast &seen, const Snapshot &snapshot, const
     if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
         seen.warn(
             WorkflowText::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));
+    if (const QStringList unknown = passwordsRotatedSince(snapshot, rollback.stopped).keys(Secret());
+        !unknown.isEmpty())
+        seen.warn(WorkflowText::tr("Your secrets lack the current passwords of these roles: %1. If PostgreSQL on %2 "
+                                   "does not respond, rotate them after the rollback.")
+                      .arg(unknown.join(QStringLiteral(", ")), state.leader));
     if (snapshot.project.backup.type != RepositoryType::None)
         lines << WorkflowText::tr("A full backup is taken. Earlier backups can then be restored only as a copy.");
     lines << WorkflowText::tr("The project gets version %1. If you have deployed changes to roles or "

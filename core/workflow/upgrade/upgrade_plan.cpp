@@ -11,6 +11,7 @@
 #include "core/workflow/restore/recovery_waits.h"
 #include "core/workflow/site/site_view.h"
 #include "core/workflow/update/update_commands.h"
+#include "core/workflow/upgrade/rotated_passwords.h"
 #include "core/workflow/upgrade/upgrade_commands.h"
 #include "core/workflow/workflow_text.h"
 
@@ -65,13 +66,13 @@ public:
         return plan_;
     }
 
-    Plan rollback()
+    Plan rollback(const QMap<QString, Secret> &rotated)
     {
         for (const QString &member : std::as_const(members_))
             add(member, "check", WorkflowText::tr("Check the data from before the upgrade"),
                 {commands_.requireRollbackData(member)});
         stopStandby();
-        commitRollback();
+        commitRollback(rotated);
         stop(members_);
         swapAndStart();
         finish(state_.leader);
@@ -97,7 +98,7 @@ public:
             swapLateMembers();
         } else {
             if (state_.isRollback)
-                commitRollback();
+                commitRollback(std::nullopt);
             stop(members_); // somebody may have started one
             swapAndStart();
         }
@@ -214,11 +215,11 @@ private:
         then(spare, "ready", WorkflowText::tr("Record the progress"), {commands_.writeState(UpgradePhase::Committed)});
     }
 
-    void commitRollback()
+    void commitRollback(const std::optional<QMap<QString, Secret>> &rotated)
     {
         isDown_ = true;
         then(state_.leader, "commit", WorkflowText::tr("Pause automatic failover"),
-             {commands_.savePasswords(), commands_.pause(), commands_.writeState(UpgradePhase::Committed)});
+             {commands_.savePasswords(rotated), commands_.pause(), commands_.writeState(UpgradePhase::Committed)});
         for (const QString &replica : std::as_const(replicas_))
             add(replica, "ready", WorkflowText::tr("Record the progress"),
                 {commands_.writeState(UpgradePhase::Committed)});
@@ -413,9 +414,9 @@ Plan planUpgrade(const Snapshot &snapshot, const UpgradeState &state, bool holds
     return UpgradePlanner(snapshot, state).upgrade(holdsClients);
 }
 
-Plan planRollback(const Snapshot &snapshot, const UpgradeState &state)
+Plan planRollback(const Snapshot &snapshot, const Rollback &rollback)
 {
-    return UpgradePlanner(snapshot, state).rollback();
+    return UpgradePlanner(snapshot, rollback.state).rollback(passwordsRotatedSince(snapshot, rollback.stopped));
 }
 
 Plan planAfterInterruption(const Snapshot &snapshot, const UpgradeState &state)

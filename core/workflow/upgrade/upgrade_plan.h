@@ -8,7 +8,7 @@ namespace howdah {
 
 /// Until its point of no return, it changes no member's data directory, and a failure starts the old version again.
 [[nodiscard]] Plan planUpgrade(const Snapshot &snapshot, const UpgradeState &state, bool holdsClients);
-[[nodiscard]] Plan planRollback(const Snapshot &snapshot, const UpgradeState &state);
+[[nodiscard]] Plan planRollback(const Snapshot &snapshot, const Rollback &rollback);
 /// Before the point of no return, it starts the old version again. Afterwards it runs the remaining steps. An unreachable
 /// replica is left for a later run.
 [[nodiscard]] Plan planAfterInterruption(const Snapshot &snapshot, const UpgradeState &state);

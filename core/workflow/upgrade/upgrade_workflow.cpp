@@ -123,7 +123,7 @@ Plan UpgradeWorkflow::plan(const Snapshot &snapshot) const
     if (const std::optional<Error> migration = refusalDuringMigration(snapshot.facts))
         return {{}, {*migration}};
     if (course->kind == Course::Kind::Rollback) {
-        Plan plan = planRollback(snapshot, state);
+        Plan plan = planRollback(snapshot, course->rollback);
         plan.steps.front().changes.front().losses = rollbackLosses(snapshot, course->rollback);
         return plan;
     }

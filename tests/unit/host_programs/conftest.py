@@ -45,7 +45,7 @@ class Member:
         call("cp", "-a", template, self.data)
         with open(self.data / "postgresql.conf", "a") as file:
             file.write(f"listen_addresses = ''\nunix_socket_directories = '{home}'\nfsync = off\nwal_level = logical\n{settings}\n")
-        (home / "patroni.yml").write_text(json.dumps({"scope": "test-" + home.parent.name, "postgresql": {"data_dir": str(self.data), "authentication": {"replication": {"password": "test"}}}}))
+        (home / "patroni.yml").write_text(json.dumps({"scope": "test-" + home.parent.name, "postgresql": {"data_dir": str(self.data), "authentication": {"replication": {"username": "replicator", "password": "test"}}}}))
         self.start()
 
     def start(self):

@@ -1,6 +1,7 @@
 """The upgrade programs of one member."""
 
 import concurrent.futures
+import json
 import re
 import shutil
 import socket
@@ -46,6 +47,19 @@ def test_an_undone_upgrade_of_a_subscriber_loses_no_row(start_member, hard_links
     subscriber.await_value("SELECT count(*) FROM orders WHERE id = 0", "1")
     assert subscriber.sql(CHECKSUM) == publisher.sql(CHECKSUM) == "1001|200"
     subscriber.call("pg_amcheck", "--install-missing", "--heapallindexed", "postgres")
+
+
+def test_a_rollback_saves_the_rotated_passwords_only_if_the_server_is_down(member):
+    def save(rotated):
+        assert not member.upgrade("logins", "save", stdin=json.dumps(rotated)).error
+        return json.loads(member.data.with_suffix(".saved-passwords").read_text())
+
+    member.sql("CREATE ROLE app PASSWORD 'live'")
+    live = ["app", member.sql("SELECT rolpassword FROM pg_authid WHERE rolname = 'app'")]
+    assert save({"app": "rotated"}) == live
+    member.stop()
+    assert save(None) == live
+    assert save({"app": "rotated", "replicator": "", "unknown": ""}) == ["app", "rotated", "unknown", ""]
 
 
 def test_settings_of_the_superuser_do_not_matter(member, odd_settings):

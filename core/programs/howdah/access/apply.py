@@ -100,6 +100,16 @@ def apply_access(socket: str, wanted: State, passwords: Dict[str, str]) -> None:
         execute(socket, "BEGIN;\n%s%sCOMMIT;\n" % ("".join(statement + ";\n" for statement in statements), catalog.save_sql()))
 
 
+def apply_deployed_users(socket: str, skipped_databases: List[str]) -> List[str]:
+    """Older data may predate the addition or removal of a user. Returns the logins that Howdah has enabled."""
+    state = deployed_state()
+    if state is None:
+        return []
+    state["databases"] = {name: items for name, items in state["databases"].items() if name not in skipped_databases}
+    apply_access(socket, state, {})
+    return [name for name, items in state["roles"].items() if items.get("login") == "on"]
+
+
 def repair_access(socket: str, name: str) -> None:
     """Sets everything that the record has for the role or the database with this name."""
     catalog = Catalog(socket)

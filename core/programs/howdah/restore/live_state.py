@@ -5,7 +5,7 @@ import os
 import sys
 from typing import Dict, List
 
-from howdah.access.apply import apply_access, deployed_state
+from howdah.access.apply import apply_deployed_users
 from howdah.process import output_of, run, write_synced
 from howdah.restore.order import RESTORE
 from howdah.server.member import MEMBER
@@ -34,15 +34,6 @@ def save_live_state() -> None:
     output_of(run(["sync", os.path.dirname(saved_state_file())]))
 
 
-def apply_users(server: Server, unusable: Dict[str, str]) -> List[str]:
-    """The backup may predate the addition or removal of a user. Returns the logins that Howdah has enabled."""
-    state = deployed_state()
-    if state is None:
-        return []
-    state["databases"] = {name: items for name, items in state["databases"].items() if name not in unusable}
-    apply_access(server.socket, state, {})
-    return [name for name, items in state["roles"].items() if items.get("login") == "on"]
-
-
-def apply_passwords(server: Server, logins: List[str]) -> None:
+def apply_logins(server: Server, unusable: Dict[str, str]) -> None:
+    logins = apply_deployed_users(server.socket, list(unusable))
     set_current_passwords(server.socket, live_state()["verifiers"], RESTORE.roles + logins, RESTORE.pooler_sql)

@@ -10,7 +10,7 @@ from howdah.process import Stop, TIME, output_of, parse_lsn, parse_time, time_te
 from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command, pgbackrest_version
 from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
-from howdah.restore.live_state import apply_passwords, apply_users, live_state
+from howdah.restore.live_state import apply_logins, live_state
 from howdah.restore.order import RESTORE
 from howdah.restore.search import find_target
 from howdah.server.member import MEMBER, psql
@@ -83,7 +83,7 @@ class Restore:
         self.report["subscriptions"] = values_of(subscriptions) if not self.is_rebuild and not RESTORE.clone_config and not MEMBER.only_copy else []
         self.unusable = unusable_databases(server.socket)
         if not MEMBER.only_copy:
-            apply_passwords(server, apply_users(server, self.unusable))
+            apply_logins(server, self.unusable)
 
     def reached(self, backup: Backup) -> float:
         return max(self.last_commit or 0, float(backup["timestamp"]["stop"]))

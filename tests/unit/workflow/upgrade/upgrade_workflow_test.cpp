@@ -1,6 +1,10 @@
 #include "core/workflow/upgrade/upgrade_workflow.h"
 
+#include "core/project/required_secrets.h"
+#include "core/record/cluster_record.h"
+#include "core/secrets/stored_password.h"
 #include "core/workflow/restore/recovery_workflow.h"
+#include "core/workflow/upgrade/rotated_passwords.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
 #include "tests/unit/plan/plan_fixture.h"
@@ -66,6 +70,31 @@ TEST_F(Upgrade, NoDataDirectoryIsReplacedUntilEveryMemberIsReady)
         EXPECT_TRUE(waitsFor(plan, member + "/start", "pg1/start"));
         EXPECT_FALSE(plan.find(member + "/prepare")->undo.empty());
     }
+}
+
+TEST_F(Upgrade, ARollbackKnowsThePasswordsRotatedSinceTheUpgrade)
+{
+    project = plainProject();
+    project.postgres.databases = {
+        {.name = "a", .owner = "kept"}, {.name = "b", .owner = "ours"}, {.name = "c", .owner = "theirs"}};
+    const auto nameOf = [](const char *owner) { return secret_name::databaseOwner(owner); };
+    Secrets secrets{{nameOf("kept"), Secret(QByteArray("1"))},
+                    {nameOf("ours"), Secret(QByteArray("2"))},
+                    {nameOf("theirs"), Secret(QByteArray("3"))}};
+    ClusterRecord record = withState({}, {project, secrets}, {.id = "first", .when = now.addDays(-1)});
+    secrets[nameOf("ours")] = Secret(QByteArray("4"));
+    Secrets ofColleague = secrets;
+    ofColleague[nameOf("theirs")] = Secret(QByteArray("5"));
+    record = withState(record, {project, ofColleague}, {.id = "second", .when = now});
+    store("pg1", recordFile(project.cluster), formatRecord(record));
+    Snapshot seen = snapshot();
+    seen.inputs.secrets = secrets;
+
+    const QMap<QString, Secret> rotated = passwordsRotatedSince(seen, now.addSecs(-3600));
+    EXPECT_EQ(rotated.keys(), QStringList({"ours", "theirs"}));
+    const QByteArray verifier = rotated["ours"].reveal();
+    EXPECT_TRUE(opensRole(Secret(QByteArray("4")), "ours", Secret(verifier.left(verifier.lastIndexOf(':')))));
+    EXPECT_TRUE(rotated["theirs"].isEmpty());
 }
 
 TEST_F(Upgrade, RequiresTheClusterName)
