@@ -120,7 +120,9 @@ host_inside() {
     local leader
     leader=$(host_leader "$1") || return 1
     shift
-    nsenter --target "$leader" --all -- "$@"
+    # A shutdown sends SIGSTOP to every process of the host. A forking nsenter would stop too, for good, and block the reboot.
+    # Only the children of this shell are in the host's PID namespace, so the command must not run as a builtin.
+    nsenter --target "$leader" --all --no-fork -- /bin/sh -c '(exec "$@"); exit' lab "$@"
 }
 
 host_is_settled() {
