@@ -20223,6 +20223,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>die aktuellen Passwörter der Rollen sichern</translation>
     </message>
     <message>
+        <source>The deployment record is unusable, so the passwords rotated since the upgrade are unknown. If PostgreSQL on %1 does not respond, they revert: rotate them again after the rollback.</source>
+        <translation>Der Bereitstellungsdatensatz ist unbrauchbar, daher sind die seit dem Upgrade gewechselten Passwörter unbekannt. Wenn PostgreSQL auf %1 nicht antwortet, gelten wieder die alten: Wechseln Sie sie nach dem Rollback erneut.</translation>
+    </message>
+    <message>
         <source>Your secrets lack the current passwords of these roles: %1. If PostgreSQL on %2 does not respond, rotate them after the rollback.</source>
         <translation>In Ihren Secrets fehlen die aktuellen Passwörter dieser Rollen: %1. Wenn PostgreSQL auf %2 nicht antwortet, wechseln Sie sie nach dem Rollback.</translation>
     </message>

@@ -4,6 +4,7 @@
 #include "core/base/moment.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/plan/client_guard/client_guard.h"
+#include "core/record/cluster_record.h"
 #include "core/workflow/upgrade/rotated_passwords.h"
 #include "core/workflow/workflow_text.h"
 
@@ -115,6 +116,11 @@ void addRollbackEffects(OperationForecast &seen, const Snapshot &snapshot, const
     if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
         seen.warn(
             WorkflowText::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));
+    if (recordIn(snapshot.facts, snapshot.project.cluster).problem)
+        seen.warn(WorkflowText::tr("The deployment record is unusable, so the passwords rotated since the upgrade are "
+                                   "unknown. If PostgreSQL on %1 does not respond, they revert: rotate them again "
+                                   "after the rollback.")
+                      .arg(state.leader));
     if (const QStringList unknown = passwordsRotatedSince(snapshot, rollback.stopped).keys(Secret());
         !unknown.isEmpty())
         seen.warn(WorkflowText::tr("Your secrets lack the current passwords of these roles: %1. If PostgreSQL on %2 "

@@ -97,6 +97,14 @@ TEST_F(Upgrade, ARollbackKnowsThePasswordsRotatedSinceTheUpgrade)
     EXPECT_TRUE(rotated["theirs"].isEmpty());
 }
 
+TEST_F(Upgrade, ARollbackWarnsOfAnUnreadableDeploymentRecord)
+{
+    keepOldData({"pg3"});
+    const qsizetype before = prepared({}).forecast.effects.size();
+    store("pg1", recordFile("demo"), "damaged");
+    EXPECT_EQ(prepared({}).forecast.effects.size(), before + 1);
+}
+
 TEST_F(Upgrade, RequiresTheClusterName)
 {
     const Prepared upgrade = prepared();
