@@ -163,11 +163,14 @@ class Person:
         return node is not None and node.getState().contains(pyatspi.STATE_ENABLED)
 
     def press(self, name, exact=True, patience=None):
-        node = self.find(BUTTON + (pyatspi.ROLE_LINK, pyatspi.ROLE_PAGE_TAB), name, exact, patience)
+        self.act_when_enabled(self.find(BUTTON + (pyatspi.ROLE_LINK, pyatspi.ROLE_PAGE_TAB), name, exact, patience), patience)
+
+    def act_when_enabled(self, node, patience=None):
+        """Qt silently ignores an action on a disabled control."""
         limit = time.monotonic() + (patience or self.patience)
         while not self.enabled(node):
             if time.monotonic() > limit:
-                raise Lost(f"the button \"{name}\" stays off: {node.description}")
+                raise Lost(f"\"{node.name}\" stays disabled: {node.description}")
             time.sleep(0.1)
         self.act(node)
 
@@ -175,7 +178,7 @@ class Person:
         """By the keyboard, as menus are: the menu's own names are looked for first."""
         self.find((pyatspi.ROLE_MENU, pyatspi.ROLE_MENU_ITEM), menu)
         self.act(self.find((pyatspi.ROLE_MENU, pyatspi.ROLE_MENU_ITEM), menu))
-        self.act(self.find((pyatspi.ROLE_MENU_ITEM, pyatspi.ROLE_CHECK_MENU_ITEM), entry))
+        self.act_when_enabled(self.find((pyatspi.ROLE_MENU_ITEM, pyatspi.ROLE_CHECK_MENU_ITEM), entry))
 
     def write(self, field, text):
         """Goes to the field, selects what is in it, and types."""
