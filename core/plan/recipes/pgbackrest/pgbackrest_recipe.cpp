@@ -132,8 +132,11 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     });
     const auto isDone = [isThere](const HostFacts &) { return isThere; };
     const Command create = createStanza(context.project);
-    const Command check =
-        pgbackrestCall(context.project.cluster, context.project.postgres.port, {QStringLiteral("check")}).within(120s);
+    // If stanza-create holds the lock when the asynchronous archiver starts, the archiver exits, and archive-push waits for it
+    // for its whole archive-timeout of 60 s. PostgreSQL then retries, so the check must wait longer than that.
+    const Command check = pgbackrestCall(cluster, context.project.postgres.port,
+                                         {QStringLiteral("--archive-timeout=100"), QStringLiteral("check")})
+                              .within(160s);
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
