@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 
 #include <QRegularExpression>
@@ -12,6 +13,14 @@ namespace {
 
 /// Name → value → the hosts that have it.
 using Spread = QMap<QString, QMap<QString, QStringList>>;
+
+bool needsCertificate(const Project &project, const QString &path)
+{
+    const QStringList companyFiles{tlsCertificateFile(project.cluster, companyServerService),
+                                   tlsCertificateFile(project.cluster, companyPoolerService),
+                                   tlsServerTrustFile(project.cluster)};
+    return companyFiles.contains(path) ? usesCompanyCa(project) : project.security.tls;
+}
 
 /// A row for each value, so that a host that differs stands out.
 QList<QStringList> rowsOf(const Spread &spread, const QStringList &all)
@@ -103,7 +112,7 @@ ReportSection certificates(const AuditEvidence &evidence)
     for (const HostFacts &host : evidence.facts) {
         for (auto file = host.files.begin(); file != host.files.end(); ++file) {
             if (!file.key().endsWith(QLatin1String(".pem"))
-                || (file->kind == FileKind::Absent && !evidence.project.security.tls))
+                || (file->kind == FileKind::Absent && !needsCertificate(evidence.project, file.key())))
                 continue;
             const Result<CertificateInfo> info = readCertificate(file->content.value_or(Secret()));
             spread[file.key()][info ? timeText(info->until) : HistoryText::tr("missing or unreadable")] << host.host;

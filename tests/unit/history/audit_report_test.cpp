@@ -1,5 +1,6 @@
 #include "core/history/audit_report.h"
 
+#include "core/project/tls_names.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
 #include "tests/unit/cluster/live_cluster.h"
@@ -42,6 +43,15 @@ TEST_F(Audit, TellsWhatTheHostsHaveAndWhichOneDiffers)
     EXPECT_THAT(rows("Versions"), HasSubstr("etcd|3.5.16|pg1, pg2\netcd|3.5.21|pg3"));
     EXPECT_EQ(rows("Certificates"), "/ca.pem|2027-01-21 12:00:00|pg1\n/ca.pem|missing or unreadable|pg2\n");
     EXPECT_THAT(rows("Backups"), HasSubstr("2026-11-22 02:00:00|20261122-020000F|full"));
+}
+
+TEST_F(Audit, ExpectsCompanyCertificatesOnlyIfTheProjectUsesThem)
+{
+    const QString path = tlsCertificateFile(evidence_.project.cluster, companyServerService);
+    evidence_.facts["pg1"].files[path] = FileFact();
+    EXPECT_EQ(rows("Certificates"), "");
+    evidence_.project.security.certificates = ServerCertificates::Company;
+    EXPECT_THAT(rows("Certificates"), HasSubstr(path.toStdString()));
 }
 
 TEST_F(Audit, ListsRestoreTestsWithoutTheTextOfAnError)
