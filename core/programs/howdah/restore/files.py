@@ -30,6 +30,13 @@ def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
     raise Damaged()
 
 
+def progress_line(total: int, percent: float, seconds: float) -> str:
+    """The rate is 0 while it is unknown: pgBackRest reports a file only when it is complete, so the first small files say little."""
+    done = total * percent / 100
+    is_known = seconds >= 1 and percent >= 5 or seconds >= 60 and percent >= 0.5
+    return "howdah-progress %d %d %d" % (done, total, done / seconds if is_known else 0)
+
+
 def run_watched(argv: List[str], directories: List[str], total: int = 0, **options: Any) -> int:
     """Runs a program that writes to the directories, and returns its exit code.
 
@@ -43,8 +50,8 @@ def run_watched(argv: List[str], directories: List[str], total: int = 0, **optio
         for line in process.stdout or []:
             share = re.search(r" DETAIL: restore .*, ([\d.]+)%\)", line)
             if share and time.monotonic() - reported >= 2:
-                reported, done = time.monotonic(), total * float(share.group(1)) / 100
-                print("howdah-progress %d %d %d" % (done, total, done / (reported - began) if reported - began >= 1 else 0))
+                reported = time.monotonic()
+                print(progress_line(total, float(share.group(1)), reported - began))
             elif " DETAIL: " not in line:
                 print(line, end="")
     except BaseException:
