@@ -12523,6 +12523,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>update the standby site first</source>
         <translation>aktualisieren Sie zuerst den Standby-Standort</translation>
     </message>
+    <message>
+        <source>show the logs of Patroni and pgBackRest</source>
+        <translation>Protokolle von Patroni und pgBackRest anzeigen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>

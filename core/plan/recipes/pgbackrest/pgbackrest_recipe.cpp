@@ -86,11 +86,12 @@ QByteArray configText(const PlanContext &context, const Host &host)
     return renderTemplate(QStringLiteral("pgbackrest.conf"), values);
 }
 
-Command diagnoseBackup(const PlanContext &context, const Host &host)
+/// With a stanza, omits the entries from before it was created.
+Command diagnoseBackup(const PlanContext &context, const Host &host, const QString &stanza = {})
 {
-    return Command::script(
-        QStringLiteral("journalctl -u \"$1\" -n 40 --no-pager -o cat; tail -n 40 -- \"$2\"/*.log 2>/dev/null"),
-        {context.paths.patroniUnit(), context.backupLogDirectory(host)});
+    return Command::script(hostScript("show_backup_logs.sh"),
+                           {context.paths.patroniUnit(), context.backupLogDirectory(host), stanza})
+        .shownAs(PlanText::tr("show the logs of Patroni and pgBackRest"));
 }
 
 /// Patroni hands new settings over in its next round. Where archive_mode is off, the check says so.
@@ -155,7 +156,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
         proof.insert(proof.begin(), awaitArchiving(context, leader));
     step.add(Act{PlanText::tr("Archive one WAL segment as a test"), isDone, proof, {}, {}});
     repository.diagnoseWith(diagnoseBackup(context, leader));
-    step.diagnoseWith(diagnoseBackup(context, leader));
+    step.diagnoseWith(diagnoseBackup(context, leader, cluster));
     plan.add(std::move(repository));
     plan.add(std::move(step));
 }
@@ -212,7 +213,7 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
              .within(24h)},
         {},
         {}});
-    step.diagnoseWith(diagnoseBackup(context, leader));
+    step.diagnoseWith(diagnoseBackup(context, leader, context.project.cluster));
     plan.add(std::move(step));
 }
 
