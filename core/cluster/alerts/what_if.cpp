@@ -23,9 +23,17 @@ int newestTimeline(const ClusterStatus &status)
     return newest;
 }
 
+/// Patroni lists the difference of two positions that were published at different times, which is up to a whole segment after
+/// a WAL switch. An election uses the replica's current position, which the leader reports.
+std::optional<qint64> electionLag(const MemberStatus &member)
+{
+    return member.lag && member.receiveBehind ? std::min(*member.lag, *member.receiveBehind) : member.lag;
+}
+
 CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &status)
 {
-    CandidateVerdict verdict{member.name, false, {}, member.lag};
+    const std::optional<qint64> lag = electionLag(member);
+    CandidateVerdict verdict{member.name, false, {}, lag};
     if (!member.isListed()) {
         verdict.reason = Words::tr("unreachable");
         return verdict;
@@ -56,9 +64,8 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
         verdict.reason = Words::tr("it is not a synchronous standby");
         return verdict;
     }
-    if (member.lag && *member.lag > status.patroni.maximumLagOnFailover) {
-        verdict.reason =
-            Words::tr("its replication lag (%1) exceeds maximum_lag_on_failover").arg(bytesText(*member.lag));
+    if (lag && *lag > status.patroni.maximumLagOnFailover) {
+        verdict.reason = Words::tr("its replication lag (%1) exceeds maximum_lag_on_failover").arg(bytesText(*lag));
         return verdict;
     }
     verdict.can = true;
@@ -68,14 +75,13 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
     } else if (synchronous) {
         verdict.lossBytes = 0;
         verdict.reason = Words::tr("no data is lost");
-    } else if (!member.lag) {
+    } else if (!lag) {
         verdict.reason = Words::tr("the potential data loss is unknown");
     } else {
         // The lag is measured against what the leader last told etcd, and it has written on since.
         const QString behind =
-            *member.lag > 0
-                ? Words::tr("%1 of unreplicated WAL and the most recent commits").arg(bytesText(*member.lag))
-                : Words::tr("the most recent commits");
+            *lag > 0 ? Words::tr("%1 of unreplicated WAL and the most recent commits").arg(bytesText(*lag))
+                     : Words::tr("the most recent commits");
         verdict.reason = Words::tr("%1 may be lost").arg(behind);
     }
     return verdict;

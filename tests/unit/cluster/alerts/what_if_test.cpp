@@ -80,6 +80,18 @@ TEST_F(WhatIf, ALaggingReplicaIsNoCandidate)
     EXPECT_TRUE(loss.candidates.front().reason.contains("maximum_lag_on_failover"));
 }
 
+TEST_F(WhatIf, AReplicaThatHasCaughtUpSincePatronisListIsACandidate)
+{
+    status_.members[1].lag = status_.members[2].lag = 15LL << 20;
+    status_.members[1].receiveBehind = 15LL << 20;
+    status_.members[2].receiveBehind = 0;
+    const HostLoss loss = dies("pg1");
+    EXPECT_TRUE(loss.serviceGoesOn);
+    EXPECT_EQ(loss.candidates.front().member, "pg3");
+    EXPECT_EQ(loss.candidates.front().lossBytes, 0);
+    EXPECT_FALSE(loss.candidates.back().can);
+}
+
 TEST_F(WhatIf, SynchronousModeTakesNobodyElse)
 {
     status_.patroni.synchronousMode = SynchronousMode::On;
