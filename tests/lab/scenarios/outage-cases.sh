@@ -7,6 +7,7 @@ alert_kinds() { { ctl status -o json 2>/dev/null || true; } | json '"\n".join([a
 # KIND HOST
 has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
 is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
+advance_slots() { sql "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) from pg_replication_slots where slot_type = 'logical'; checkpoint"; }
 # HOST PYTHON: a condition on the report of its member check
 check_reports() { as_root "$1" cat "/run/member_check_$cluster/state.json" | json "($2) or sys.exit(str(j))" >/dev/null; }
 holder() { holders_of "$virtual_ip" lb1 lb2; }
@@ -121,7 +122,7 @@ case_switchover-without-repository() {
     first=$(sql 'select pg_walfile_name(pg_current_wal_insert_lsn())')
     fill_segments 40
     is_recycled() {
-        sql "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) from pg_replication_slots where slot_type = 'logical'; checkpoint"
+        advance_slots
         lacks -x "$first" -- superuser "$replica" app 'checkpoint; select name from pg_ls_waldir()'
     }
     for replica in "${members[@]}"; do [[ $replica == "$primary" ]] || await 120 "$replica has recycled $first" is_recycled; done
