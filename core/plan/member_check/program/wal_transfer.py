@@ -128,25 +128,34 @@ def await_download(wal: Wal, name: str, staged: str) -> "int | None":
         time.sleep(0.2 if is_down else 0.01)
 
 
-def may_use_cache(wal: Wal, name: str) -> bool:
-    """Cached history files only reserve their numbers (member_timelines.py). A standby must not follow one: the timeline may be abandoned, or its
-    WAL out of reach, and a promotion before the fork would write an invalid history. Call this for every request.
-
-    PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a segment, it takes the last one as
-    its target. Later, a standby first requests that file again. A promotion does not.
-    """
+def record_request(wal: Wal, name: str) -> "list[str]":
+    """Returns the last two files that this recovery has requested before. The record starts with its first segment."""
     startup = Process(os.getppid())
     while startup.pid > 1 and startup.name not in ("postgres", "postmaster"):
         startup = Process(startup.parent)
     trail = "%s/get-%s-trail" % (wal.work, startup.identity)
-    if not name.endswith(".history"):
-        replace_file(trail, "")
-        return False
-    if not os.path.exists(trail):
-        return False
     earlier = read(trail).split()
-    replace_file(trail, " ".join(earlier[-1:] + [name]))
-    return earlier != [name, "%08X.history" % (int(name[:8], 16) + 1)]
+    if earlier or SEGMENT.match(name):
+        replace_file(trail, " ".join(earlier[-1:] + [name]))
+    return earlier
+
+
+def may_use_cache(name: str, earlier: "list[str]") -> bool:
+    """Cached history files only reserve their numbers (member_timelines.py). A standby must not follow one: the timeline may be abandoned, or its
+    WAL out of reach, and a promotion before the fork would write an invalid history.
+
+    PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a segment, it takes the last one as
+    its target. Later, a standby first requests that file again. A promotion does not.
+    """
+    return name.endswith(".history") and earlier not in ([], [name, "%08X.history" % (int(name[:8], 16) + 1)])
+
+
+def is_past_fork(name: str, earlier: "list[str]") -> bool:
+    """If a segment is not archived yet, PostgreSQL requests it from each earlier timeline, and would replay it beyond the fork.
+
+    Such a segment comes from a former leader that was still running after the failover. A replica that replays it has diverged, unnoticed by Patroni.
+    """
+    return bool(earlier and SEGMENT.match(name) and earlier[-1][8:] == name[8:] and earlier[-1] > name)
 
 
 def get(wal: Wal, name: str, path: str) -> int:
@@ -160,7 +169,9 @@ def get(wal: Wal, name: str, path: str) -> int:
     except OSError as error:
         log("could not keep the unarchived WAL: %s" % error)
     os.makedirs(wal.histories, exist_ok=True)
-    uses_cache = may_use_cache(wal, name)
+    earlier = record_request(wal, name)
+    if is_past_fork(name, earlier):
+        return NOT_FOUND
     # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files never change.
     if name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
         return NOT_FOUND
@@ -171,7 +182,7 @@ def get(wal: Wal, name: str, path: str) -> int:
     elif status == NOT_FOUND and not is_known_missing:
         replace_file(staged + ".missing", "")
     if status != 0:  # pgBackRest also reports a file as missing if one repository lacks it and the other fails
-        return 0 if uses_cache and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
+        return 0 if may_use_cache(name, earlier) and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
     if name.endswith(".history"):
         copy(staged, cached)
     try:
