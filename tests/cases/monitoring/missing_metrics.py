@@ -10,6 +10,12 @@ import pathlib
 import re
 import sys
 
+# These have a series only during a fault, or with a subscription, a sequence or a second site.
+CONDITIONAL = {"howdah_" + name for name in (
+    "postgres_setting_overridden", "postgres_slot_left", "postgres_slot_withheld", "unit_disabled", "watchdog_unusable",
+    "postgres_subscription_asynchronous", "postgres_subscription_failing", "subscription_copy_failing", "sequence_used_ratio",
+    "site_condition", "site_lag_seconds", "site_standby")}
+
 
 def main() -> None:
     names, rules, dashboard, own_rules = (pathlib.Path(path).read_text() for path in sys.argv[1:])
@@ -17,7 +23,7 @@ def main() -> None:
     # Every metric has a selector. A recorded one has no series until its condition holds.
     used = set(re.findall(r"([A-Za-z_][\w:]*)\{(?:job|cluster)=", "\n".join([rules] + queries)))
     used -= {name for name in used if re.match("howdah_(pooler|virtual_ip|keepalived)_", name) and name not in own_rules}
-    missing = used - set(re.findall(r"- record: (\S+)", rules)) - set(json.loads(names)["data"])
+    missing = used - CONDITIONAL - set(re.findall(r"- record: (\S+)", rules)) - set(json.loads(names)["data"])
     if missing or "up" not in used:
         sys.exit("Prometheus lacks these metrics: %s" % " ".join(sorted(missing)))
     print(json.dumps({"groups": [{"name": "dashboard", "rules": [{"record": "panel%d" % n, "expr": query} for n, query in enumerate(queries)]}]}))

@@ -2,7 +2,7 @@
 """Writes promtool's unit tests of rules.yml into a directory: rule_tests.py DIRECTORY.
 
 Each case changes some series of a healthy cluster (tests/unit/monitoring/rules_sample.h), and lists all alerts that fire at certain
-times. The program fails if a rule has no case. tests/lab/scenarios/check-alert-rules runs the tests.
+times. The program fails if a rule has no case. tests/lint.sh runs the tests.
 """
 
 import json

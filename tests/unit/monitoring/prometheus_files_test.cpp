@@ -32,7 +32,7 @@ QStringList captures(const QString &text, const char *pattern)
     return found;
 }
 
-// tests/lab/scenarios/check-alert-rules runs promtool's unit tests on this file.
+// tests/lint.sh runs promtool's unit tests on this file.
 TEST(PrometheusFiles, RulesAndJobsAreCurrent)
 {
     expectGolden(caseFolder("monitoring/rules.yml"), QString::fromUtf8(alertRules(rulesSample(), true)));
