@@ -5952,12 +5952,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie auf %1 die Netzwerkroute und die Zugangsdaten für das Repository.</translation>
     </message>
     <message>
-        <source>Some databases on %1 could not be read, so the member comparison is incomplete.</source>
-        <translation>Einige Datenbanken auf %1 konnten nicht gelesen werden, daher ist der Vergleich der Mitglieder unvollständig.</translation>
+        <source>Reading the databases on %1 failed or timed out, so the member comparison is incomplete.</source>
+        <translation>Einige Datenbanken auf %1 konnten nicht oder nicht rechtzeitig gelesen werden, daher ist der Vergleich der Mitglieder unvollständig.</translation>
     </message>
     <message>
-        <source>Check that the user postgres can connect to every database on %1.</source>
-        <translation>Prüfen Sie, ob sich der Benutzer postgres mit jeder Datenbank auf %1 verbinden kann.</translation>
+        <source>Check that the user postgres can connect to every database on %1. If the host is busy, try again later.</source>
+        <translation>Prüfen Sie, ob sich der Benutzer postgres mit jeder Datenbank auf %1 verbinden kann. Wenn der Host ausgelastet ist, versuchen Sie es später erneut.</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>

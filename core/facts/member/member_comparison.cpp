@@ -299,9 +299,11 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
             {DifferenceKind::Unknown,
              {},
              false,
-             FactsText::tr("Some databases on %1 could not be read, so the member comparison is incomplete.")
+             FactsText::tr("Reading the databases on %1 failed or timed out, so the member comparison is incomplete.")
                  .arg(member.host),
-             FactsText::tr("Check that the user postgres can connect to every database on %1.").arg(member.host)});
+             FactsText::tr("Check that the user postgres can connect to every database on %1. If the host is busy, try "
+                           "again later.")
+                 .arg(member.host)});
     if (member.host == leader.host) {
         if (leader.member) {
             addLeadersLibraries(leader, found);

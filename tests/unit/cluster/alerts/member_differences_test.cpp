@@ -137,7 +137,7 @@ TEST_F(MemberDifferences, OnlyTheEntriesOfUsedIdentMapsCount)
 TEST_F(MemberDifferences, AnIncompleteAnswerIsUnknown)
 {
     cluster.facts["pg1"].member = parseMemberFacts("begin\n");
-    EXPECT_THAT(alerts(), HasSubstr("unknown: Some databases on pg1"));
+    EXPECT_THAT(alerts(), HasSubstr("unknown: Reading the databases on pg1"));
     EXPECT_THAT(alerts(), Not(HasSubstr("problem")));
     EXPECT_THAT(preview("pg2"), HasSubstr("could not check whether pg1"));
 }
