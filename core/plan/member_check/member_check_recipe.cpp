@@ -37,7 +37,7 @@ const std::vector<ManagedFile> &memberProgramFiles()
         std::vector<ManagedFile> files;
         for (const char *name : {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py",
                                  "member_probes.py", "member_shutdown.py", "member_fence.py", "member_timelines.py",
-                                 "member_site.py", "site_control.py", "member_check.py"})
+                                 "member_divergence.py", "member_site.py", "site_control.py", "member_check.py"})
             files.push_back({MemberCheckNames::moduleDirectory + QStringLiteral("/") + QLatin1String(name),
                              Secret(memberFileHeader + hostScript(name).toUtf8())});
         files.push_back(memberLauncher(MemberCheckNames::walProgram, "-S ", "wal_transfer.py"));

@@ -8,6 +8,7 @@ import time
 from typing import Any, Callable, Dict, List
 
 from member_api import Etcd, Settings, read_settings
+from member_divergence import DivergenceWatch
 from member_fence import Fence, fatal_fault, lowest_eligible_lsn
 from member_probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
 from member_processes import log, read, replace_file
@@ -51,6 +52,7 @@ class MemberCheck:
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
         self.fence = Fence(settings, self.state.get("fence", {}))
         self.histories = SharedHistories(Etcd(settings))
+        self.divergence = DivergenceWatch(settings, self.activity, Etcd(settings))
         self.site = SiteWatch(settings, self.activity)
         self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
@@ -138,6 +140,7 @@ def main() -> None:
     for probe in (check.disks.run, check.server.run, check.activity.run):
         repeat(5, probe)
     repeat(1, check.shutdown.run)
+    repeat(5, check.divergence.run)
     repeat(2, check.decide)
     repeat(1, check.write_state)
     if check.settings.peer:

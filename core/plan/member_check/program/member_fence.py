@@ -51,13 +51,16 @@ def lowest_eligible_lsn(keys: Dict[str, Any]) -> int:
     return int(keys.get("status", {}).get("optime", 0)) - int(keys.get("config", {}).get("maximum_lag_on_failover", 1048576))
 
 
+def is_synchronous(config: Dict[str, Any]) -> bool:
+    return str(config.get("synchronous_mode")).lower() in ("true", "on", "yes", "1", "quorum")
+
+
 def has_candidate(leader: str, keys: Dict[str, Any], checks: Dict[str, Any], status_of: Callable[[str], Any]) -> bool:
     """Would Patroni elect a replica whose own check is healthy? `keys` are Patroni's in etcd."""
     config, sync = keys["config"], keys.get("sync", {})
-    is_synchronous = str(config.get("synchronous_mode")).lower() in ("true", "on", "yes", "1", "quorum")
     voters, found = 0, False
     for name in (key[len("members/"):] for key in keys if key.startswith("members/")):
-        if name == leader or is_synchronous and name.lower() not in (sync.get("sync_standby") or "").lower().split(","):
+        if name == leader or is_synchronous(config) and name.lower() not in (sync.get("sync_standby") or "").lower().split(","):
             continue
         status, check = status_of(keys["members/" + name]["api_url"]), checks.get(name, {})
         if status.get("state") != "running" or status.get("role") != "replica":
@@ -69,7 +72,7 @@ def has_candidate(leader: str, keys: Dict[str, Any], checks: Dict[str, Any], sta
             and not (tags.get("nofailover") or tags.get("failover_priority") == 0 or status.get("watchdog_failed"))
             and (status.get("timeline") or 0) >= keys.get("members/" + leader, {}).get("timeline", 0)
             and max(wal.get("received_location") or 0, wal.get("replayed_location") or 0) >= lowest_eligible_lsn(keys))
-    return found and voters > ((sync.get("quorum") or 0) if is_synchronous else 0)
+    return found and voters > ((sync.get("quorum") or 0) if is_synchronous(config) else 0)
 
 
 def obstacle(member: str, served: float, keys: Dict[str, Any], checks: Dict[str, Any], status_of: Callable[[str], Any]) -> str:

@@ -16,6 +16,7 @@ SOCKET_DIRECTORY = "/var/run/postgresql"
 ACTIVITY_SQL = """
 SELECT json_build_object('standby', pg_is_in_recovery(),
     'flushed', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END,
+    'replayed', pg_last_wal_replay_lsn() - '0/0'::pg_lsn,
     'wal_wait', min(wait_event) FILTER (WHERE wait_event_type IN ('IO', 'LWLock')
         AND lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping', 'walinitwrite', 'walinitsync')),
     'sync_wait', min(query_start) FILTER (WHERE wait_event = 'SyncRep' AND wait_event_type = 'IPC'),
