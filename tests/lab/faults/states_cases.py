@@ -95,7 +95,7 @@ CASES = [
     State("automatic failover is paused", state.edited_config("-s pause=true", "-s pause=false"), (status(HEALTHY, "Automatic failover is paused; if {leader} fails, no replica will be promoted"),)),
     State("paused, and the leader without power", state.every(state.edited_config("-s pause=true", "-s pause=false"), state.power_cut("leader")),
           (status(UNHEALTHY, "The cluster has no leader", "failover is paused", "Resume"), Told("recover", REFUSED, ("paused",)))),
-    State("a voter taken out with etcdctl", state.on_host("replica", "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/howdah/demo/ca.pem ETCDCTL_CERT=/etc/howdah/demo/etcd.pem ETCDCTL_KEY=/etc/howdah/demo/etcd.key; id=$(etcdctl member list | grep \"name\\|$(hostname)\" | grep \" $(hostname),\" | cut -d, -f1); etcdctl member remove $id >/dev/null"),
+    State("a voter taken out with etcdctl", state.on_host("replica", "export ETCDCTL_API=3 ETCDCTL_ENDPOINTS=https://127.0.0.1:2379 ETCDCTL_CACERT=/etc/howdah/demo/ca.pem ETCDCTL_CERT=/etc/howdah/demo/etcd.pem ETCDCTL_KEY=/etc/howdah/demo/etcd.key; id=$(etcdctl member list | grep \"name\\|$(hostname)\" | grep \" $(hostname),\" | cut -d, -f1); etcdctl member remove $id 2>&1 | grep -E 'removed from cluster|server stopped'"),
           (status(UNHEALTHY, "etcd is unavailable on {replica}"), Told("deploy --yes", HEALTHY), plan(code=HEALTHY))),
     State("HAProxy does not start with its host", state.on_host("lb1", "systemctl disable -q haproxy", "systemctl enable -q haproxy"),
           (status(HEALTHY, "lb1: haproxy.service is not enabled at boot"), plan("haproxy"))),
