@@ -22,19 +22,27 @@ namespace {
 
 using MigrationAction = MigrationOrder::Action;
 
-/// Of the window's last run of a migration, if that was a check. It continues with the copy if the check has passed.
+/// The window's last finished run of a migration, or null if that was not `action`.
+const MigrationWorkflow *lastRunIn(const Operations &operations, MigrationAction action)
+{
+    const MigrationWorkflow *last = nullptr;
+    for (const std::unique_ptr<Run> &run : operations.runs()) {
+        if (const auto *one =
+                dynamic_cast<const MigrationWorkflow *>(run->isRunning() ? nullptr : run->compared()->workflow.get()))
+            last = one;
+    }
+    return last != nullptr && last->order().action == action ? last : nullptr;
+}
+
+/// It continues with the copy if the check has passed.
 MigrationOrder lastCheckIn(const Operations &operations)
 {
-    MigrationOrder order;
-    for (const std::unique_ptr<Run> &run : operations.runs()) {
-        const auto *last =
-            dynamic_cast<const MigrationWorkflow *>(run->isRunning() ? nullptr : run->compared()->workflow.get());
-        if (last == nullptr)
-            continue;
-        order = last->order().action == MigrationAction::Trial ? last->order() : MigrationOrder();
-        if (!order.source.isEmpty() && !last->result().isEmpty() && migrationFindings(last->result(), {}).empty())
-            order.action = MigrationAction::Start;
-    }
+    const MigrationWorkflow *last = lastRunIn(operations, MigrationAction::Trial);
+    if (last == nullptr)
+        return {};
+    MigrationOrder order = last->order();
+    if (!order.source.isEmpty() && !last->result().isEmpty() && migrationFindings(last->result(), {}).empty())
+        order.action = MigrationAction::Start;
     return order;
 }
 
@@ -55,7 +63,9 @@ MigrationAction nextAction(const ClusterFacts &facts, MigrationAction withoutMig
 
 MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
     : WorkflowDialog(workspace, {tr("Migrate databases"), QStringLiteral("migrate.md"), {}}, Source::Hosts, parent),
-      hasBegun_(hasMigration(workspace.monitor.facts())),
+      // A short copy ends before Monitor's next poll.
+      hasBegun_(hasMigration(workspace.monitor.facts())
+                || lastRunIn(workspace.operations, MigrationAction::Start) != nullptr),
       checked_(lastCheckIn(workspace.operations)),
       source_(new QLineEdit),
       password_(new QLineEdit),
@@ -87,7 +97,7 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
     addStage(MigrationAction::Abort, tr("Abort"), tr("Restores the source, and removes the copy."));
     addOptions();
 
-    setAction(nextAction(workspace.monitor.facts(), last.action));
+    setAction(nextAction(workspace.monitor.facts(), hasBegun_ ? MigrationAction::Cutover : last.action));
     // Not while the user types: a partial password would count as a failed login.
     for (QLineEdit *field : {source_, password_, databases_}) {
         connect(field, &QLineEdit::textEdited, this, [this] { setPlan(std::nullopt); });
