@@ -55,6 +55,7 @@ host_create() {
     # udevd of the host takes part only if this exists when its first process starts.
     : >"$dir/udev/control"
     if [ "$name" = "$LAB_S3_HOST" ]; then address=$LAB_S3_ADDRESS; else address=$(host_free_address); fi
+    ip neighbour flush to "$address" dev "$LAB_BRIDGE" 2>/dev/null || true # a removed host had another MAC address
     host_detach "$name" # the disk may be of another size from now on
     rm -f "$dir"/disk*.img
     host_wipe "$name"
