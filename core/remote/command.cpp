@@ -104,7 +104,8 @@ Command Command::shownAs(QString text) const
 Command Command::startedBy(QString script, const QStringList &args) const
 {
     Command copy = *this;
-    copy.started_ = shellWords();
+    if (started_.isEmpty())
+        copy.started_ = shellWords();
     copy.argv_ = args + argv();
     copy.isScript_ = true;
     copy.script_ = std::move(script);

@@ -240,7 +240,9 @@ void Simulation::runProgram(const Step &step, const Command &command)
 {
     HostFacts &host = facts[step.host];
     const QStringList all = command.argv();
-    const QStringList argv = all.mid(isInSession(command) ? all.indexOf("howdah") + 2 : all.first() == u"env" ? 2 : 0);
+    const QStringList argv = all.mid(isInSession(command)    ? all.lastIndexOf("howdah") + 2
+                                     : all.first() == u"env" ? 2
+                                                             : 0);
     const QString &program = argv.first();
     if (program == QLatin1String("install"))
         makeDirectory(host, command);

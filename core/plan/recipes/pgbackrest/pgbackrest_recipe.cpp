@@ -3,8 +3,6 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/recipes.h"
-#include "core/plan/restore/clone_recipe.h"
-#include "core/plan/restore/start_from_backup.h"
 
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -174,18 +172,15 @@ void planStandbyStanza(const PlanContext &context, const Host &leader, PlanBuild
     plan.add(std::move(step));
 }
 
-/// With its default retries, pgBackRest before 2.57 takes thirty minutes to fail when the bucket is unreachable. The backup of a new, empty cluster
-/// is cheap to repeat, so it fails early. A backup of existing data may run for hours and must outlast a short outage.
-QStringList firstBackupWords(const PlanContext &context, const Repository &repository)
+Command firstBackup(const PlanContext &context, const Host &leader, const Repository &repository)
 {
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
-    const bool isEmpty = !context.initialized && !context.project.hasAdoptedHost() && !startsFromBackup(context)
-                         && !clonesSource(context);
     if (repository.number != 1)
         words.prepend(QStringLiteral("--repo=%1").arg(repository.number));
-    if (repository.type != RepositoryType::Posix && isEmpty)
-        words = QStringList{QStringLiteral("--io-timeout=15"), QStringLiteral("--job-retry=0")} + words;
-    return words;
+    Command backup = pgbackrestCall(context.project.cluster, context.project.postgres.port, words);
+    if (repository.type == RepositoryType::Posix)
+        return backup;
+    return backup.startedBy(hostScript("limit_backup_retries.sh"), {context.dataDirectory(leader)});
 }
 
 void planFirstBackup(const PlanContext &context, const Host &leader, const Repository &repository, PlanBuilder &plan)
@@ -205,14 +200,11 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
         for (const Host *member : context.project.withRole(Role::Postgres))
             step.needs(stepId(*member, "patroni"));
     }
-    step.add(Act{
-        title,
-        [isThere](const HostFacts &) { return isThere; },
-        {pgbackrestCall(context.project.cluster, context.project.postgres.port, firstBackupWords(context, repository))
-             .detached(QLatin1String(name))
-             .within(24h)},
-        {},
-        {}});
+    step.add(Act{title,
+                 [isThere](const HostFacts &) { return isThere; },
+                 {firstBackup(context, leader, repository).detached(QLatin1String(name)).within(24h)},
+                 {},
+                 {}});
     step.diagnoseWith(diagnoseBackup(context, leader, context.project.cluster));
     plan.add(std::move(step));
 }
