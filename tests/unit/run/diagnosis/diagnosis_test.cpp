@@ -139,6 +139,16 @@ TEST(Diagnosis, ExplainsAFailureByTheEndOfItsOutput)
     EXPECT_THAT(error.evidence.toStdString(), testing::Not(testing::HasSubstr("INFO")));
 }
 
+TEST(Diagnosis, TheCleanShutdownOfAReplicaDoesNotExplainAFailedRestart)
+{
+    const Error error = explained({ErrorKind::RemoteExit,
+                                   "the restart failed",
+                                   {},
+                                   "[589] FATAL:  terminating walreceiver process due to administrator command\n"
+                                   "Job for patroni_demo.service failed because the control process exited."});
+    EXPECT_THAT(error.what.toStdString(), testing::HasSubstr("patroni_demo.service"));
+}
+
 TEST(Diagnosis, LeavesAFailureThatNothingExplains)
 {
     const Error error{ErrorKind::RemoteExit, "it failed", "look", "one\ntwo"};
