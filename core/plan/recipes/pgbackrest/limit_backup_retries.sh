@@ -6,7 +6,10 @@
 # attaches to a running backup only if it plans the same command.
 #
 # $1 data directory; then the command.
-megabytes=$(du -cLms --apparent-size "$1/base" "$1/pg_tblspc" 2>/dev/null | tail -n 1 | cut -f 1)
+data=$1
 shift
-[ "$megabytes" -ge 256 ] || set -- "$@" --io-timeout=15 --job-retry=0
+if sizes=$(timeout 60 du -cLms --apparent-size "$data/base" "$data/pg_tblspc" 2>/dev/null) &&
+    [ "$(printf '%s\n' "$sizes" | tail -n 1 | cut -f 1)" -lt 256 ]; then
+    set -- "$@" --io-timeout=15 --job-retry=0
+fi
 exec "$@"

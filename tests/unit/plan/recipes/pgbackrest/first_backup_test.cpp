@@ -41,6 +41,9 @@ TEST(FirstBackup, OnlyASmallClusterIsBackedUpWithoutRetries)
     QFile table(data.filePath("tablespace/16385"));
     ASSERT_TRUE(table.open(QIODevice::WriteOnly) && table.resize(qint64{1} << 30));
     EXPECT_EQ(runHere(backup, {}).out, "backup\n");
+
+    ASSERT_TRUE(QDir(data.path()).removeRecursively()); // an unknown size is not small
+    EXPECT_EQ(runHere(backup, {}).out, "backup\n");
 }
 
 } // namespace
