@@ -213,7 +213,7 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "pgBackRest could not read a file: %1%2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Check that stanza-create has been run and that the user postgres can read the path.")},
-    {"repository-unreachable", u"\\[049\\]: (.*)|HostConnectError",
+    {"repository-unreachable", u"(?:\\[049\\]:|\\[HostConnectError\\](?: on [^:]*:)?) (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository is unreachable: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the endpoint, port, firewall and proxy from this host.")},
     // It went away in the middle of a request.

@@ -139,6 +139,15 @@ TEST(Diagnosis, ExplainsAFailureByTheEndOfItsOutput)
     EXPECT_THAT(error.evidence.toStdString(), testing::Not(testing::HasSubstr("INFO")));
 }
 
+TEST(Diagnosis, ARetriedConnectionKeepsItsCause)
+{
+    const Error error = explained({ErrorKind::RemoteExit,
+                                   "the backup failed",
+                                   {},
+                                   "    [HostConnectError] on retry at 60ms: timeout connecting to 's3.lab:443'"});
+    EXPECT_THAT(error.what.toStdString(), testing::EndsWith(": timeout connecting to 's3.lab:443'"));
+}
+
 TEST(Diagnosis, TheCleanShutdownOfAReplicaDoesNotExplainAFailedRestart)
 {
     const Error error = explained({ErrorKind::RemoteExit,
