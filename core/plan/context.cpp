@@ -86,7 +86,9 @@ bool mayBeIncomplete(const PlanContext &context, const Host &host)
         return false;
     if (wasCutOffInBootstrap(context, facts))
         return true;
-    if (!facts.postgres.isAbsent() || saysRunning(facts) || directory.kind != FileKind::Directory || directory.empty)
+    // An incomplete data directory may start, and then reject every connection.
+    const bool isUnusable = facts.postgres.isAbsent() || (facts.postgres.fault() && nobodyEverLed(context));
+    if (!isUnusable || saysRunning(facts) || directory.kind != FileKind::Directory || directory.empty)
         return false;
     const auto control = facts.control.constFind(data);
     if (control == facts.control.constEnd())

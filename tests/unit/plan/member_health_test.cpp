@@ -2,6 +2,8 @@
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
+
 namespace howdah::test::member_health_test {
 namespace {
 
@@ -39,6 +41,19 @@ TEST(UnreadFacts, AreNotPlannedAsAbsent)
     EXPECT_TRUE(isRefused());
     simulation.facts["pg1"].postgres = Observed<PostgresFacts>::unread("too many clients");
     EXPECT_TRUE(isRefused());
+}
+
+TEST(InterruptedInitdb, AServerThatRejectsConnectionsIsBootstrappedOnlyIfTheClusterNeverHadALeader)
+{
+    Simulation simulation = std::ranges::find(scenarios(), "interrupted_initdb", &Scenario::name)->make();
+    simulation.facts["pg1"].postgres = Observed<PostgresFacts>::unread("database \"postgres\" does not exist");
+    simulation.facts["pg1"].member.emplace().complete = false;
+    EXPECT_TRUE(simulation.plan().blocked.empty());
+    EXPECT_EQ(stepsEndingWith(simulation, "/roles"), QStringList{"pg1/roles"});
+    for (HostFacts &host : simulation.facts)
+        host.patroniKeys = PatroniKeys{.initialize = "7711140114283767723", .leader = {}, .configured = true};
+    EXPECT_FALSE(simulation.plan().blocked.empty());
+    EXPECT_EQ(stepsEndingWith(simulation, "/roles"), QStringList{});
 }
 
 TEST(LostSlots, OnlyThoseOfMembersAreRecreated)

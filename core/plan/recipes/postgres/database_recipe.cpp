@@ -120,7 +120,7 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     if (!serverAnswers)
         step.needs(stepId(*context.leader, "patroni"));
     const auto add = [&](const QString &role, const char *secret, const QString &attributes, const QString &more) {
-        if (!lacksRole(facts, role))
+        if (!mayBeUnfinished && !lacksRole(facts, role))
             return;
         const Secret create =
             createRoleSql(context, role, context.inputs.secrets.value(QLatin1String(secret)), attributes);

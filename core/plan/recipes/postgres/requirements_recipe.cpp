@@ -14,7 +14,7 @@ namespace {
 
 bool hasUnreadDatabases(const PlanContext &context)
 {
-    if (context.leader == nullptr)
+    if (context.leader == nullptr || mayBeIncomplete(context, *context.leader))
         return false;
     const std::optional<MemberFacts> &member = context.factsOf(*context.leader).member;
     return member && !member->complete && !member->skipped;
