@@ -115,6 +115,24 @@ case_failover-without-repository() {
     writes_resume
     restore_has_every_row "${others[@]}"
 }
+# PostgreSQL does not sync archive_status. After a power failure, a complete segment may have no status file, and later ones are archived first.
+case_archive-status-lost() {
+    local others archiver skipped
+    mapfile -t others < <(printf '%s\n' "${members[@]}" | grep -vx "$primary")
+    await 60 "all WAL is archived" is_archived "$primary"
+    archiver=$(superuser "$primary" app "select pid from pg_stat_activity where backend_type = 'archiver'")
+    as_root "$primary" kill -STOP "$archiver"
+    skipped=$(sql 'select pg_walfile_name(pg_current_wal_insert_lsn())')
+    fill_segments 2
+    for member in "${members[@]}"; do
+        await 60 "$member has lost the status of $skipped" as_root "$member" sh -c "rm /data1/data_$cluster/pg_wal/archive_status/$skipped.*"
+    done
+    as_root "$primary" kill -CONT "$archiver"
+    await 60 "the later WAL is archived" is_archived "$primary"
+    cut_power "$primary"
+    writes_resume
+    restore_has_every_row "${others[@]}"
+}
 # The replicas have recycled the older segments, so only the old leader has them.
 case_switchover-without-repository() {
     local first replica

@@ -9,11 +9,12 @@ import os
 import re
 import struct
 import subprocess
+from contextlib import suppress
 
 from member_processes import log, read
 
-CONFIG = "/etc/pgbackrest.conf"
 SEGMENT = re.compile(r"[0-9A-F]{24}$")
+ARCHIVED = re.compile(r"(?m)^(\w{8}\.history$|\w{24}(?=-\w{40}(?:\.\w+)?$))")  # in a listing of the repository, without temporary files
 DIFFERENT_COPY = 45  # pgBackRest's exit code if the archive has the file with other contents
 REQUEUED = "requeued"  # the content of a .ready file that PostgreSQL did not create
 FICLONE = 0x40049409
@@ -76,6 +77,16 @@ class Wal:
     def with_status(self, suffix: str) -> "list[str]":
         names = (name[:-len(suffix)] for name in os.listdir(self.status("")) if name.endswith(suffix))
         return sorted(name for name in names if os.path.exists("%s/%s" % (self.directory, name)))
+
+    def without_status(self) -> "list[str]":
+        """PostgreSQL does not sync its status files, and Patroni deletes them before crash recovery."""
+        known = {os.path.splitext(name)[0] for name in os.listdir(self.status(""))}
+        return sorted(name for name in os.listdir(self.directory) if SEGMENT.match(name) and name not in known)
+
+    def has_valid_header(self, segment: str) -> bool:
+        """A recycled file still has the page address of its former name."""
+        path = "%s/%s" % (self.directory, segment)
+        return (number_at(path, 8), number_at(path, 24)) == (self.end_of(segment) - self.segment_size, self.system)
 
     def end_of(self, segment: str) -> int:
         if not self.segment_size:
@@ -144,18 +155,30 @@ def archive_backlog(wal: Wal) -> None:
             return
 
 
-def last_archived(wal: Wal) -> str:
-    """The newest segment that every repository has; empty if that is unknown."""
+def query(wal: Wal, *arguments: str) -> str:
+    process = subprocess.Popen(wal.pgbackrest("--log-level-console=off", *arguments), stdout=subprocess.PIPE)
+    try:
+        return process.communicate(timeout=5)[0].decode()
+    finally:
+        process.kill()  # without waiting: it may hang on a network file system
+
+
+def archived_among(wal: Wal, names: "list[str]") -> "set[str]":
+    """The files that every repository has or has expired; none if that is unknown. A leader that failed may have left gaps."""
     import json  # only after a promotion; this module is loaded for every WAL file
 
-    info = subprocess.Popen(wal.pgbackrest("--log-level-console=off", "--output=json", "info"), stdout=subprocess.PIPE)
+    found = set(names)
     try:
-        stanza = json.loads(info.communicate(timeout=5)[0].decode())[0]
-        newest = {archive["database"]["repo-key"]: archive["max"] for archive in stanza["archive"]}
-        return str(min(newest.get(repository["key"]) or "" for repository in stanza["repo"]))
+        stanza = json.loads(query(wal, "--output=json", "info"))[0]
+        newest = {archive["database"]["repo-key"]: archive for archive in stanza["archive"]}
+        for key in (repository["key"] for repository in stanza["repo"]):
+            expected = {name for name in found if name >= (newest[key]["min"] or "")}
+            listing = "".join(query(wal, "--repo=%d" % key, "repo-ls", "archive/%s/%s%s" % (wal.stanza, newest[key]["id"], directory))
+                              for directory in {"/" + name[:16] if SEGMENT.match(name) else "" for name in expected})
+            found -= expected.difference(ARCHIVED.findall(listing))
     except (ValueError, LookupError, subprocess.TimeoutExpired):
-        info.kill()
-        return ""
+        return set()
+    return found
 
 
 def requeue_received(wal: Wal, history: str) -> None:
@@ -164,23 +187,25 @@ def requeue_received(wal: Wal, history: str) -> None:
         return
     forks = {int(timeline): (int(high, 16) << 32) + int(low, 16)
              for timeline, high, low in re.findall(r"(?m)^(\d+)\t(\w+)/(\w+)", read("%s/%s" % (wal.directory, history)))}
+
+    def is_complete(name: str) -> bool:
+        return wal.end_of(name) <= forks.get(int(name[:8], 16), 0) if SEGMENT.match(name) else name.endswith(".history")
+
     names = []
     # All are marked first, because the next checkpoint would recycle them.
-    for name in wal.with_status(".done"):
-        fork = forks.get(int(name[:8], 16), 0)
-        try:
-            if name.endswith(".history") or SEGMENT.match(name) and wal.end_of(name) <= fork:
-                with open(wal.status(name + ".done"), "r+") as file:
+    for name in filter(is_complete, wal.with_status(".done")):
+        with suppress(FileNotFoundError):
+            with open(wal.status(name + ".done"), "r+") as file:
+                file.write(REQUEUED)
+            os.rename(file.name, wal.status(name + ".ready"))
+            names.append(name)
+    for name in filter(is_complete, wal.without_status()):
+        with suppress(FileNotFoundError, struct.error):
+            if wal.has_valid_header(name):
+                with open(wal.status(name + ".ready"), "w") as file:
                     file.write(REQUEUED)
-                os.rename(file.name, wal.status(name + ".ready"))
                 names.append(name)
-        except FileNotFoundError:
-            continue
     with open(wal.status(history + ".ready"), "r+") as file:
         file.write("promoted")
-    last = last_archived(wal) if names else ""
-    archived = [name for name in names if name <= last]
-    # Files are archived in parallel, so a leader that failed may have left a gap before the last one.
-    processes = int((re.findall(r"(?m)^process-max=(\d+)", read(CONFIG)) or [1])[0])
-    for name in archived[:max(0, len(archived) - 2 * (processes - 1))]:
+    for name in archived_among(wal, names) if names else []:
         os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))

@@ -18,11 +18,12 @@ import wal_transfer
 # It hangs while the test holds the lock on "outage".
 PGBACKREST = """#!/bin/bash
 [ "$1" != version ] || exec echo pgBackRest 2.55.1
-while [[ $1 == --* ]]; do shift; done
+while [[ $1 == --* ]]; do option=$1 && shift; done
 echo "$1" >>"$ROOT/calls"
 flock -s -w 100 "$ROOT/outage" true
 case $1 in
     info) cat "$ROOT/info" ;;
+    repo-ls) ls "$ROOT/${option#--}/$2" ;;
     archive-push) cp "$2" "$ROOT/repository/" || exit 103 ;;
     archive-get)
         [ -d "$ROOT/repository" ] || kill -KILL $$
@@ -159,15 +160,30 @@ class WalTransfer(unittest.TestCase):
         wal_backlog.archive_backlog(self.wal)
         self.assertEqual(os.listdir(self.root / "repository"), [segment(9)])
 
-    def test_a_new_leader_queues_complete_segments_that_a_repository_may_lack(self):
-        for number in range(1, 16):
+    def queued_by_promotion(self, *repositories):
+        """The fork is in segment 7. Each repository is a list of segment numbers."""
+        self.add_wal("00000002.history", "ready", "1\t0/700100\tpromoted\n")
+        stanza = {"repo": [], "archive": []}
+        for key, numbers in enumerate(repositories, 1):
+            stanza["repo"].append({"key": key})
+            stanza["archive"].append({"database": {"repo-key": key}, "id": "17-1", "min": segment(numbers[0]), "max": segment(numbers[-1])})
+            for number in range(numbers[0], numbers[-1] + 1):
+                suffix = "" if number in numbers else ".pgbackrest.tmp"
+                self.put(f"repo={key}/archive/demo/17-1/{segment(number)[:16]}/{segment(number)}-{'a' * 40}.zst{suffix}", "")
+        self.put("info", json.dumps([stanza] if repositories else []))
+        wal_backlog.requeue_received(self.wal, "00000002.history")
+        return [int(name[8:], 16) for name in self.wal.with_status(".ready")[:-1]]
+
+    def test_a_new_leader_queues_complete_segments_that_a_repository_lacks(self):
+        for number in range(1, 8):
             self.add_wal(segment(number), "done")
-        self.add_wal("00000002.history", "ready", "1\t0/F00100\tpromoted\n")
-        archives = [{"database": {"repo-key": key}, "max": segment(last)} for key, last in ((1, 14), (2, 11))]
-        self.put("info", json.dumps([{"repo": [{"key": 1}, {"key": 2}], "archive": archives}]))
-        with unittest.mock.patch("wal_backlog.CONFIG", self.put("config", "process-max=5\n")):
-            wal_backlog.requeue_received(self.wal, "00000002.history")
-        self.assertEqual(self.wal.with_status(".done"), [segment(number) for number in (1, 2, 3, 15)])
+        self.assertEqual(self.queued_by_promotion([2, 4, 5, 6], [1, 2, 3, 4, 5]), [3, 6])
+        self.assertEqual(self.queued_by_promotion(), [1, 2, 3, 4, 5, 6])
+
+    def test_a_new_leader_queues_segments_that_lost_their_status_but_not_recycled_files(self):
+        for number, content in ((3, 1), (4, 4), (5, 5), (6, 6), (7, 7), (8, 2)):
+            self.put("data/pg_wal/" + segment(number), struct.pack("=8xQ8xQ", content * MIB, 7).ljust(MIB))
+        self.assertEqual(self.queued_by_promotion([2, 4, 6]), [5])
 
     def test_without_space_all_that_recovery_does_not_need_is_moved(self):
         for number in (8, 9, 10):
