@@ -81,12 +81,14 @@ class Wal:
     def without_status(self) -> "list[str]":
         """PostgreSQL does not sync its status files, and Patroni deletes them before crash recovery."""
         known = {os.path.splitext(name)[0] for name in os.listdir(self.status(""))}
-        return sorted(name for name in os.listdir(self.directory) if SEGMENT.match(name) and name not in known)
+        return sorted(set(os.listdir(self.directory)) - known)
 
-    def has_valid_header(self, segment: str) -> bool:
-        """A recycled file still has the page address of its former name."""
-        path = "%s/%s" % (self.directory, segment)
-        return (number_at(path, 8), number_at(path, 24)) == (self.end_of(segment) - self.segment_size, self.system)
+    def has_valid_content(self, name: str) -> bool:
+        """A recycled segment still has the page address of its former name. An empty history file only reserves its number."""
+        path = "%s/%s" % (self.directory, name)
+        if name.endswith(".history"):
+            return os.path.getsize(path) > 0
+        return (number_at(path, 8), number_at(path, 24)) == (self.end_of(name) - self.segment_size, self.system)
 
     def end_of(self, segment: str) -> int:
         if not self.segment_size:
@@ -201,7 +203,7 @@ def requeue_received(wal: Wal, history: str) -> None:
             names.append(name)
     for name in filter(is_complete, wal.without_status()):
         with suppress(FileNotFoundError, struct.error):
-            if wal.has_valid_header(name):
+            if wal.has_valid_content(name):
                 with open(wal.status(name + ".ready"), "w") as file:
                     file.write(REQUEUED)
                 names.append(name)

@@ -185,6 +185,14 @@ class WalTransfer(unittest.TestCase):
             self.put("data/pg_wal/" + segment(number), struct.pack("=8xQ8xQ", content * MIB, 7).ljust(MIB))
         self.assertEqual(self.queued_by_promotion([2, 4, 6]), [5])
 
+    def test_a_new_leader_queues_an_earlier_history_file_that_lost_its_status(self):
+        self.put("data/pg_wal/00000002.history", "1\t0/700100\tpromoted\n")
+        self.put("data/pg_wal/00000003.history", "")
+        self.add_wal("00000004.history", "ready", "1\t0/700100\tpromoted\n2\t0/800100\tpromoted\n")
+        self.put("info", "[]")
+        wal_backlog.requeue_received(self.wal, "00000004.history")
+        self.assertEqual(self.wal.with_status(".ready"), ["00000002.history", "00000004.history"])
+
     def test_without_space_all_that_recovery_does_not_need_is_moved(self):
         for number in (8, 9, 10):
             self.add_wal(segment(number), "ready")
