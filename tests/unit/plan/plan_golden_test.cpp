@@ -1,10 +1,12 @@
-// tests/golden/plan/*.txt: whole plans as text. HOWDAH_UPDATE_GOLDENS=1 writes them anew; read the diff as you would read code.
+// tests/golden/plan/*.txt: see plan_golden.h. HOWDAH_UPDATE_GOLDENS=1 rewrites them; review the diff as you would review code.
 
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <map>
 
 namespace howdah::test::plan_golden_test {
@@ -17,21 +19,24 @@ class WholePlan : public testing::TestWithParam<std::size_t> {
 protected:
     [[nodiscard]] static const test::Scenario &scenario() { return scenarios().at(GetParam()); }
     /// Made once for all tests that only look at it.
-    [[nodiscard]] static const Plan &plan()
+    [[nodiscard]] static const Plan &plan(const std::string &name = scenario().name)
     {
-        static std::map<std::size_t, Plan> plans;
-        auto found = plans.find(GetParam());
-        if (found == plans.end())
-            found = plans.emplace(GetParam(), scenario().make().plan()).first;
-        return found->second;
+        static std::map<std::string, Plan> plans;
+        if (!plans.contains(name))
+            plans.emplace(name, std::ranges::find(scenarios(), name, &Scenario::name)->make().plan());
+        return plans.at(name);
     }
 };
 
 TEST_P(WholePlan, reads_as_expected)
 {
-    const bool first = scenario().name == "bare_debian13";
-    test::expectGolden(QStringLiteral("plan/%1.txt").arg(QString::fromStdString(scenario().name)),
-                       test::textOf(plan(), first ? test::NewFiles::Whole : test::NewFiles::LineCount));
+    const QString name = QString::fromStdString(scenario().name);
+    const bool hasBackups = scenario().make().project.backup.type != RepositoryType::None;
+    const char *base = hasBackups || name == "no_backups" ? "bare_debian13" : "no_backups";
+    if (name == base)
+        expectGoldenPlan(name, plan());
+    else
+        expectGoldenPlan(name, plan(), base, plan(base));
 }
 
 TEST_P(WholePlan, is_the_same_for_the_same_input)

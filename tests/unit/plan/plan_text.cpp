@@ -9,8 +9,6 @@
 #include <QFile>
 #include <QFileInfo>
 
-#include <algorithm>
-
 namespace howdah::test {
 
 namespace {
@@ -105,36 +103,6 @@ QString textOf(const Plan &plan, NewFiles newFiles)
     for (const Step &step : plan.steps)
         text += textOf(step, newFiles);
     return text.isEmpty() ? QStringLiteral("nothing to do\n") : text;
-}
-
-QString scriptsOf(const Plan &plan)
-{
-    QStringList scripts;
-    QString text;
-    const auto add = [&](const Command &command) {
-        QStringList words;
-        for (const QString &word : command.argv()) {
-            if (word.contains('\n') && !scripts.contains(word))
-                scripts << word;
-            words << (word.contains('\n') ? QStringLiteral("<script %1>").arg(scripts.indexOf(word) + 1)
-                                          : shellQuoted(word));
-        }
-        text += "    " + words.join(' ') + '\n';
-    };
-    for (const Step &step : plan.steps) {
-        text += step.id + '\n';
-        for (const Change &change : step.changes)
-            std::ranges::for_each(change.commands, add);
-    }
-    for (qsizetype i = 0; i < scripts.size(); ++i)
-        text += QStringLiteral("\n<script %1>\n").arg(i + 1) + indented(scripts[i].trimmed(), "    ");
-    return text;
-}
-
-void expectGoldenWithScripts(const QString &name, const Plan &plan)
-{
-    EXPECT_TRUE(plan.blocked.empty());
-    expectGolden(QStringLiteral("plan/%1.txt").arg(name), textOf(plan) + scriptsOf(plan));
 }
 
 QString summariesOf(const Plan &plan, const QString &id)

@@ -9,12 +9,6 @@ enum class NewFiles { Whole, LineCount };
 /// A plan as text to be read: every step with what it needs, changes and runs.
 [[nodiscard]] QString textOf(const Plan &plan, NewFiles newFiles = NewFiles::LineCount);
 
-/// The arguments of every command, followed by each distinct script once.
-[[nodiscard]] QString scriptsOf(const Plan &plan);
-
-/// Compares textOf() and scriptsOf() with tests/golden/plan/<name>.txt.
-void expectGoldenWithScripts(const QString &name, const Plan &plan);
-
 /// What a step of the plan changes, in one line; a step that is not there fails the test.
 [[nodiscard]] QString summariesOf(const Plan &plan, const QString &id);
 

@@ -2,6 +2,7 @@
 
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
+#include "tests/unit/plan/script_names.h"
 
 #include "core/project/file/yaml_parser.h"
 #include "core/render/text_template.h"
@@ -85,7 +86,7 @@ TEST_P(RenderedFile, is_as_the_golden)
     simulation.run();
     const HostFacts &host = simulation.facts[file.host];
     const QByteArray content = contentIn(host, file.path);
-    test::expectGolden(QStringLiteral("files/") + file.golden, QString::fromUtf8(content));
+    test::expectGolden(QStringLiteral("files/") + file.golden, withoutScriptComments(QString::fromUtf8(content)));
     EXPECT_TRUE(content.endsWith('\n'));
     EXPECT_FALSE(content.contains("{{")) << "a field of the template that was not filled";
     if (content.contains(test::secretMarker)) {
@@ -119,7 +120,8 @@ TEST(RenderedFiles, give_back_and_firewall_scripts_match_their_goldens)
     values.lists = {{"rules", {{{"family", "ip"}, {"source", "10.0.0.1"}, {"match", "tcp dport { 5432, 8008 }"}}}},
                     {"chains", {{{"table", "inet filter"}, {"chain", "input"}}}}};
     for (const char *name : {"give-back", "firewall_CLUSTER"})
-        test::expectGolden(QStringLiteral("files/") + name, QString::fromUtf8(renderTemplate(name, values)));
+        test::expectGolden(QStringLiteral("files/") + name,
+                           withoutScriptComments(QString::fromUtf8(renderTemplate(name, values))));
 }
 
 TEST(RenderedFiles, whatever_holds_a_secret_is_for_its_owner_alone)

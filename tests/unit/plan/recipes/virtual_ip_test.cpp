@@ -6,6 +6,7 @@
 #include "core/resource/firewall_access.h"
 #include "core/tls/cluster_certificates.h"
 #include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/script_names.h"
 #include "tests/unit/plan/virtual_ip_fixture.h"
 
 #include <gmock/gmock.h>
@@ -71,7 +72,7 @@ TEST(VirtualIp, the_files_of_a_load_balancer)
          {std::pair{"keepalived_CLUSTER.conf", "/etc/keepalived/keepalived_prod.conf"},
           std::pair{"keepalived_CLUSTER.service", "/etc/systemd/system/keepalived_prod.service"},
           std::pair{"check_CLUSTER", "/usr/libexec/keepalived/check_prod"}})
-        expectGolden(QStringLiteral("files/") + name, QString::fromUtf8(contentIn(host, path)));
+        expectGolden(QStringLiteral("files/") + name, withoutScriptComments(QString::fromUtf8(contentIn(host, path))));
     EXPECT_TRUE(certificateNames(simulation.project, simulation.project.hosts[0]).contains(virtualIp));
 }
 

@@ -2,7 +2,7 @@
 
 #include "core/workflow/drill/drill_plan.h"
 #include "tests/support/promised_fields.h"
-#include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/workflow/fake_cluster.h"
 
 #include <gmock/gmock.h>
@@ -75,7 +75,7 @@ protected:
 TEST_F(Drills, ACrashPlan)
 {
     DrillWorkflow workflow({true});
-    expectGoldenWithScripts("drill-crash", prepare(workflow).plan);
+    expectGoldenPlan("drill-crash", prepare(workflow).plan);
 }
 
 TEST_F(Drills, ThePasswordIsOnlySecretInput)

@@ -2,6 +2,7 @@
 
 #include "core/workflow/restore/recovery_waits.h"
 #include "core/workflow/restore/recovery_workflow.h"
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/workflow/fake_cluster.h"
 #include "tests/unit/workflow/restore/found.h"
@@ -224,7 +225,7 @@ TEST(RestorePlan, WithholdsDeclaredSlotsBeforeTheDataChanges)
 TEST(RestorePlan, MatchesTheGoldenPlan)
 {
     const RestorableCluster cluster;
-    expectGoldenWithScripts("restore", planRecovery(cluster.project, cluster.picture(), "20261122-120000"));
+    expectGoldenPlan("restore", planRecovery(cluster.project, cluster.picture(), "20261122-120000"));
 }
 
 } // namespace

@@ -4,11 +4,13 @@
 #include "core/workflow/update/update_commands.h"
 #include "core/workflow/workflow.h"
 #include "tests/support/local_script.h"
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
 
+#include <QRegularExpression>
 #include <QTemporaryDir>
 
 namespace howdah::test::update_test {
@@ -87,8 +89,10 @@ TEST_F(Update, a_new_haproxy_reloads_only_the_instance_of_this_cluster)
     balancer.files["/etc/haproxy/haproxy_prod.cfg"] = balancer.file("/etc/haproxy/haproxy.cfg");
     balancer.files["/etc/haproxy/haproxy.cfg"].content = Secret(QByteArray("# HAProxy of cluster other.\n"));
     offers("haproxy", "17.10-1");
-    EXPECT_THAT(scriptsOf(plan()).toStdString(), HasSubstr("reload-or-restart haproxy_prod.service"));
-    EXPECT_THAT(scriptsOf(plan()).toStdString(), testing::Not(HasSubstr("haproxy.service")));
+    const std::string commands =
+        goldenTextOf(plan()).split('\n').filter(QRegularExpression("^ *[$=] ")).join('\n').toStdString();
+    EXPECT_THAT(commands, HasSubstr("reload-or-restart haproxy_prod.service"));
+    EXPECT_THAT(commands, testing::Not(HasSubstr("haproxy.service")));
     EXPECT_EQ(notesOf(plan()).at(0).hint, "run howdahctl update for cluster other afterwards");
 }
 
@@ -136,7 +140,7 @@ TEST_F(Update, matches_the_golden_plan)
 {
     for (const char *package : {"postgresql-17", "etcd-server", "haproxy"})
         offers(package, "17.10-1");
-    expectGoldenWithScripts("update", plan());
+    expectGoldenPlan("update", plan());
 }
 
 TEST_F(Update, interrupts_no_database_for_a_program_that_no_database_needs)

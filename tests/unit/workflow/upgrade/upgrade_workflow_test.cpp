@@ -8,6 +8,7 @@
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
 #include "tests/unit/plan/plan_fixture.h"
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/workflow/upgrade/upgradable_cluster.h"
 
@@ -52,11 +53,12 @@ protected:
 
 TEST_F(Upgrade, PlansMatchTheirGoldens)
 {
-    expectGolden("plan/upgrade.txt", textOf(prepared().plan));
+    const Plan base = prepared().plan;
+    expectGoldenPlan("upgrade", base);
     withoutReflinks();
-    expectGolden("plan/upgrade_without_reflinks.txt", textOf(prepared().plan));
+    expectGoldenPlan("upgrade_without_reflinks", prepared().plan, "upgrade", base);
     keepOldData({"pg3"});
-    expectGolden("plan/upgrade_rollback.txt", textOf(prepared({}).plan));
+    expectGoldenPlan("upgrade_rollback", prepared({}).plan, "upgrade", base);
 }
 
 TEST_F(Upgrade, NoDataDirectoryIsReplacedUntilEveryMemberIsReady)

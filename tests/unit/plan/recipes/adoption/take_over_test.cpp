@@ -3,6 +3,7 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/project/validation.h"
 #include "core/workflow/give_back/give_back.h"
+#include "tests/unit/plan/plan_golden.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
@@ -301,12 +302,13 @@ TEST_F(ExistingSetup, after_a_give_back_a_new_member_waits_for_a_new_backup)
 
 TEST_F(ExistingSetup, matches_the_golden_plans)
 {
-    expectGoldenWithScripts("adoption", planned());
+    project.id = plainProject().id; // that of an adoption is random
+    expectGoldenPlan("adoption", planned());
     renamed("pg2", "primary\n");
     renamed("pg1", "standby\n");
     put("/var/lib/howdah/originals.pending", "");
     put("/var/lib/howdah/archiving-unverified", "");
-    expectGoldenWithScripts("give_back", planGiveBack(project, facts, {}));
+    expectGoldenPlan("give_back", planGiveBack(project, facts, {}));
 }
 
 TEST_F(ExistingSetup, an_interrupted_second_adoption_does_not_use_a_backup_of_the_first)
