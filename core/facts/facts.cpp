@@ -4,6 +4,13 @@
 
 namespace howdah {
 
+const HostFacts &hostIn(const ClusterFacts &facts, const QString &host)
+{
+    static const HostFacts unknown;
+    const auto found = facts.constFind(host);
+    return found == facts.constEnd() ? unknown : *found;
+}
+
 const FileFact &HostFacts::file(const QString &path) const
 {
     static const FileFact absent;

@@ -269,6 +269,9 @@ struct HostFacts {
 
 using ClusterFacts = QMap<QString, HostFacts>; ///< by the project's host name
 
+/// As value(), without a copy.
+[[nodiscard]] const HostFacts &hostIn(const ClusterFacts &facts, const QString &host);
+
 /// What the script shall look at on one host; made from the project by plan/. Paths are absolute; others are not looked at.
 struct FactRequest {
     QStringList packages;    ///< installed version

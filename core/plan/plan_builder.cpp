@@ -117,12 +117,15 @@ std::vector<Step> inReadingOrder(std::vector<Step> steps)
     return ordered;
 }
 
-void redact(Change &change, const Redactor &redactor)
+/// Most files are the same on every host, so `redacted` keeps each result.
+void redact(Change &change, const Redactor &redactor, QHash<QString, QString> &redacted)
 {
     for (FileDiff &diff : change.diffs) {
-        diff.before = redactor.redact(diff.before);
-        diff.after = redactor.redact(diff.after);
-        diff.unified = redactor.redact(diff.unified);
+        for (QString *text : {&diff.before, &diff.after, &diff.unified}) {
+            if (!redacted.contains(*text))
+                redacted.insert(*text, redactor.redact(*text));
+            *text = redacted.value(*text);
+        }
     }
 }
 
@@ -135,6 +138,7 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
         all.insert(step.id, &step);
 
     std::vector<Step> kept;
+    QHash<QString, QString> redacted;
     for (const Step &step : steps_) {
         if (step.changes.empty())
             continue;
@@ -143,7 +147,7 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
         copy.needs = standIns(step.needs, all, seen);
         copy.quorums = standIns(step.quorums, all);
         for (Change &change : copy.changes)
-            redact(change, redactor);
+            redact(change, redactor, redacted);
         kept.push_back(std::move(copy));
     }
     Plan plan{inReadingOrder(std::move(kept)), blocked_};

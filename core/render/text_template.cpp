@@ -84,16 +84,21 @@ QString withoutClosedSections(QString text, const TemplateValues &values)
     QSet<QString> names;
     for (auto it = begin.globalMatch(text); it.hasNext();)
         names.insert(it.next().captured(1));
+    text.prepend(u'\n');
     for (const QString &name : names) {
         const auto list = values.lists.constFind(name);
         const bool isOpen = !values.text.value(name).isEmpty() || values.flags.value(name)
                             || (list != values.lists.constEnd() && !list->empty());
-        if (!isOpen)
-            text.remove(QRegularExpression(QStringLiteral(R"(^\{\{#%1\}\}\n.*?^\{\{/%1\}\}\n)").arg(name),
-                                           QRegularExpression::MultilineOption
-                                               | QRegularExpression::DotMatchesEverythingOption));
+        const QString first = QStringLiteral("\n{{#%1}}\n").arg(name);
+        const QString last = QStringLiteral("\n{{/%1}}\n").arg(name);
+        for (qsizetype from = 0; !isOpen && (from = text.indexOf(first, from)) >= 0;) {
+            const qsizetype to = text.indexOf(last, from);
+            if (to < 0)
+                break;
+            text.remove(from + 1, to + last.size() - from - 1);
+        }
     }
-    return text;
+    return text.mid(1);
 }
 
 } // namespace

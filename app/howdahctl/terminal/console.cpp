@@ -4,8 +4,6 @@
 #include "app/howdahctl/output/json_result.h"
 #include "core/base/line_splitter.h"
 
-#include <QRegularExpression>
-
 #include <cstdio>
 #include <unistd.h>
 
@@ -23,12 +21,13 @@ void write(FILE *stream, const QByteArray &bytes)
 
 QByteArray plain(const QString &text)
 {
-    static const QRegularExpression layout(QStringLiteral("[\n\t]"));
     QString harmless;
     qsizetype from = 0;
-    for (qsizetype at = text.indexOf(layout); at >= 0; at = text.indexOf(layout, from)) {
-        harmless += printable(text.mid(from, at - from)) + text[at];
-        from = at + 1;
+    for (qsizetype at = 0; at < text.size(); ++at) {
+        if (text[at] == u'\n' || text[at] == u'\t') {
+            harmless += printable(text.mid(from, at - from)) + text[at];
+            from = at + 1;
+        }
     }
     return (harmless + printable(text.mid(from))).toUtf8();
 }

@@ -12,7 +12,7 @@ namespace {
 bool isOrWasJustDown(const AlertInput &input, const QString &member)
 {
     constexpr qint64 justStarted = 15; // seconds
-    const HostFacts facts = input.facts.value(member);
+    const HostFacts &facts = hostIn(input.facts, member);
     if (!fullDataDisk(input.project, facts).isEmpty())
         return true;
     if (facts.live)

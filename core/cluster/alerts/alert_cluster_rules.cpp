@@ -40,7 +40,7 @@ QStringList lockedOut(const AlertInput &input)
     QStringList members;
     for (const MemberStatus &member : input.status.members) {
         if (!servesIn(member.state)
-            && !strangerOn(input.project.postgres.port, input.facts.value(member.name)).isEmpty())
+            && !strangerOn(input.project.postgres.port, hostIn(input.facts, member.name)).isEmpty())
             members << member.name;
     }
     return members;
@@ -105,7 +105,7 @@ std::optional<Alert> notDeployed(const AlertInput &input)
     const std::vector<const Host *> members = input.project.withRole(Role::Postgres);
     const auto everyMember = [&](const auto &holds) {
         return !members.empty() && std::ranges::all_of(members, [&](const Host *member) {
-            return input.facts.contains(member->name) && holds(input.facts.value(member->name));
+            return input.facts.contains(member->name) && holds(hostIn(input.facts, member->name));
         });
     };
     if (!everyMember(isBare))

@@ -80,7 +80,7 @@ void addConnectionsOf(const AlertSight &sight, const MemberStatus &member, std::
     if (!member.sessions || !member.maxSessions
         || *member.sessions < sight.limits.connectionsPercent / 100.0 * *member.maxSessions)
         return;
-    const LivePostgres live = sight.input.facts.value(member.name).live.value_or(LivePostgres());
+    const LivePostgres live = hostIn(sight.input.facts, member.name).live.value_or(LivePostgres());
     const QString what = member.isFull()
                              ? AlertText::tr("%1 is not accepting new connections: %2 of %3 connections are in use.")
                              : AlertText::tr("%1: %2 of %3 connections are in use.");

@@ -29,7 +29,7 @@ void addLostDirectories(const AlertSight &sight, const MemberStatus &member, std
 {
     if (member.state == QLatin1String("creating replica"))
         return;
-    for (const DataLink &link : lostLinks(sight.input.facts.value(member.name))) {
+    for (const DataLink &link : lostLinks(hostIn(sight.input.facts, member.name))) {
         found.push_back(
             alertOn(member.name, AlertKind::DamagedData, AlertLevel::Problem,
                     AlertText::tr("%1: %2 links to %3, which is missing, empty or unreadable.")
@@ -66,7 +66,7 @@ void addData(const AlertSight &sight, std::vector<Alert> &found)
 {
     for (const MemberStatus &member : sight.input.status.members) {
         addLostDirectories(sight, member, found);
-        const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
+        const std::optional<LivePostgres> &live = hostIn(sight.input.facts, member.name).live;
         if (!live)
             continue;
         if (live->damaged)

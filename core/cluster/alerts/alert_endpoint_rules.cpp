@@ -13,7 +13,7 @@ namespace {
 Alert stoppedServiceAlert(const AlertInput &input, const QString &host, const QString &unit, AlertKind kind,
                           AlertLevel level, const QString &what)
 {
-    const UnitFact fact = input.facts.value(host).unit(unit);
+    const UnitFact fact = hostIn(input.facts, host).unit(unit);
     if (fact.load == QLatin1String("not-found"))
         return alertOn(host, kind, level, what, AlertText::tr("the service %1 is not installed").arg(unit),
                        AlertText::tr("Deploy the project."));

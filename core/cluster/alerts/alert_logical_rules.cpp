@@ -69,7 +69,7 @@ void addLogicalAlerts(const AlertSight &sight, std::vector<Alert> &found)
         if (one.enabled && status.members.size() > 1 && (one.asynchronous || !isSynchronous))
             found.push_back(unsafeSubscriptionAlert(one, isSynchronous));
     }
-    const std::optional<HealthFacts> health = sight.input.facts.value(status.leader).health;
+    const std::optional<HealthFacts> &health = hostIn(sight.input.facts, status.leader).health;
     for (const FailedTableCopy &copy : health ? health->failedCopies : std::vector<FailedTableCopy>())
         found.push_back(failingSubscriptionAlert(
             status.leader, QStringList{copy.database, copy.subscription, copy.table}.join(QLatin1Char('/')),

@@ -31,10 +31,10 @@ QString causeOfLag(const HostFacts &facts, const AlertLimits &limits)
 /// PostgreSQL 13 to 18 do so.
 bool waitsForTheNextWrite(const ClusterFacts &facts, const MemberStatus &member, const QString &leader)
 {
-    const std::optional<qint64> written = memberDetail(facts.value(leader), leader).written;
+    const std::optional<qint64> written = memberDetail(hostIn(facts, leader), leader).written;
     if (!written || member.state != QLatin1String("starting"))
         return false;
-    const QMap<QString, ControlData> directories = facts.value(member.name).control;
+    const QMap<QString, ControlData> &directories = hostIn(facts, member.name).control;
     return std::any_of(directories.begin(), directories.end(), [&](const ControlData &control) {
         constexpr quint64 page = 8192;
         constexpr quint64 header = 24;
@@ -51,7 +51,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
     const ClusterStatus &status = sight.input.status;
     const qint64 limit = status.patroni.maximumLagOnFailover;
     const qint64 behind = member.behind().value_or(0);
-    const std::optional<LivePostgres> live = sight.input.facts.value(member.name).live;
+    const std::optional<LivePostgres> &live = hostIn(sight.input.facts, member.name).live;
     if (behind <= limit && member.cutOff)
         found.push_back(alertOn(
             member.name, AlertKind::Lag, AlertLevel::Warning,
@@ -65,7 +65,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
         return;
     Alert alert = alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
                           AlertText::tr("%1 is %2 behind the leader.").arg(member.name, bytesText(behind)),
-                          causeOfLag(sight.input.facts.value(member.name), sight.limits), {});
+                          causeOfLag(hostIn(sight.input.facts, member.name), sight.limits), {});
     if (followsNobody(status, member, sight.input.facts)) {
         alert.cause = AlertText::tr("the replica is not streaming: it is restoring WAL from the archive, cannot reach "
                                     "the leader, or has diverged");
@@ -86,7 +86,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
 void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
     // One that hangs still holds its port.
-    const bool hangs = sight.input.facts.value(member.name).isListening(sight.input.project.patroni.restPort);
+    const bool hangs = hostIn(sight.input.facts, member.name).isListening(sight.input.project.patroni.restPort);
     found.push_back(
         alertOn(member.name, AlertKind::SecondWriter, AlertLevel::Problem,
                 AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
@@ -105,7 +105,7 @@ void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::v
 
 void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
-    const HostFacts facts = sight.input.facts.value(member.name);
+    const HostFacts &facts = hostIn(sight.input.facts, member.name);
     const bool listed = std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
                                     [](const HostFacts &other) { return other.patroniCluster.has_value(); });
     if (!sight.input.facts.contains(member.name) || (!listed && facts.patroni))
@@ -151,7 +151,7 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
 
 void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
-    const HostFacts facts = sight.input.facts.value(member.name);
+    const HostFacts &facts = hostIn(sight.input.facts, member.name);
     if (member.takesWrites) {
         addSecondWriter(sight, member, found);
         return;
@@ -206,7 +206,7 @@ void addAhead(const AlertSight &sight, std::vector<Alert> &found)
 void addLeftSlots(const AlertSight &sight, std::vector<Alert> &found)
 {
     for (const MemberStatus &member : sight.input.status.members) {
-        const HostFacts facts = sight.input.facts.value(member.name);
+        const HostFacts &facts = hostIn(sight.input.facts, member.name);
         if (member.ownSlots.isEmpty() || !facts.live->inRecovery)
             continue;
         found.push_back(alertOn(

@@ -38,7 +38,7 @@ QString successorWithSpace(const AlertInput &input, const QString &full)
     for (const CandidateVerdict &verdict : candidateVerdicts(input.status, full)) {
         const auto member = std::ranges::find(members, verdict.member, &MemberStatus::name);
         if (member != members.end() && servesIn(member->state) && !member->noFailover
-            && fullDataDisk(input.project, input.facts.value(member->name)).isEmpty())
+            && fullDataDisk(input.project, hostIn(input.facts, member->name)).isEmpty())
             return member->name;
     }
     return {};
@@ -48,7 +48,7 @@ QString successorWithSpace(const AlertInput &input, const QString &full)
 
 std::optional<Alert> unmountedMember(const AlertInput &input, const QString &host)
 {
-    const HostFacts facts = input.facts.value(host);
+    const HostFacts &facts = hostIn(input.facts, host);
     const QString mountPoint = unmountedDataDisk(input.project, possibleDataDirectories(input.project, facts), facts);
     if (mountPoint.isEmpty())
         return std::nullopt;
@@ -73,7 +73,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
 {
     if (member.state == QLatin1String("creating replica"))
         return std::nullopt;
-    const HostFacts facts = input.facts.value(member.name);
+    const HostFacts &facts = hostIn(input.facts, member.name);
     const QString words = lastWordsOf(input, member.name);
     const auto problem = [&](const QString &what, const QString &next) {
         return alertOn(member.name, AlertKind::MemberState, AlertLevel::Problem, what, words, next);

@@ -73,7 +73,7 @@ void addSettings(const AlertSight &sight, std::vector<Alert> &found)
 {
     using Why = UnmetSetting::Why;
     for (const MemberStatus &status : sight.input.status.members) {
-        const HostFacts member = sight.input.facts.value(status.name);
+        const HostFacts &member = hostIn(sight.input.facts, status.name);
         if (!member.settings)
             continue;
         addFaults(member, found);

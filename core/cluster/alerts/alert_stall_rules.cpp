@@ -103,7 +103,7 @@ void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
 {
     const AlertInput &input = sight.input;
     for (const MemberStatus &member : input.status.members) {
-        const MemberReport report = memberReport(input.project.cluster, input.facts.value(member.name));
+        const MemberReport report = memberReport(input.project.cluster, hostIn(input.facts, member.name));
         addCheckState(input, member, report, found);
         if (report.fence && (report.isFenced || report.fence->since.secsTo(input.now) < rememberedSeconds))
             found.push_back(fenceAlert(member.name, *report.fence, report.isFenced));

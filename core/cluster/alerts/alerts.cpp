@@ -28,7 +28,7 @@ void keepTime(Alert &alert, const std::vector<Alert> *before, const QDateTime &n
 
 QString lastWordsOf(const AlertInput &input, const QString &host)
 {
-    const QStringList words = input.facts.value(host).lastWords.values();
+    const QStringList words = hostIn(input.facts, host).lastWords.values();
     return words.isEmpty() ? QString() : AlertText::tr("%1 reports: %2").arg(host, words.join(QStringLiteral("; ")));
 }
 

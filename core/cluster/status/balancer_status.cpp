@@ -136,7 +136,7 @@ std::vector<BalancerStatus> balancerStatuses(const Project &project, const Clust
         status.primary.port = project.haproxy.primaryPort;
         status.replicas.port = project.haproxy.replicaPort;
         if (status.reached) {
-            const HostFacts found = facts.value(host->name);
+            const HostFacts &found = hostIn(facts, host->name);
             const HaproxyInstance instance = servingHaproxy(project, found);
             status.unit = instance.unit;
             status.unitState = found.unit(instance.unit).active;

@@ -142,12 +142,12 @@ StoreLink storeLink(const Project &project, const ClusterFacts &facts)
 /// What the leader's PostgreSQL sees of those who follow it.
 void addReplication(ClusterStatus &status, const ClusterFacts &facts)
 {
-    const HostFacts leader = facts.value(status.leader);
+    const HostFacts &leader = hostIn(facts, status.leader);
     int timeline = 0;
     for (const MemberStatus &member : status.members)
         timeline = member.name == status.leader ? member.timeline : timeline;
     for (MemberStatus &member : status.members) {
-        const HostFacts own = facts.value(member.name);
+        const HostFacts &own = hostIn(facts, member.name);
         member.loginFault = own.loginFault;
         if (own.live) {
             member.sessions = own.live->sessions;
@@ -191,8 +191,8 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
 /// as it was.
 bool writesBeside(const QString &leader, const MemberStatus &member, const ClusterFacts &facts)
 {
-    const HostFacts own = facts.value(member.name);
-    return !leader.isEmpty() && member.name != leader && saysLeader(facts.value(leader)) && !own.patroni && own.live
+    const HostFacts &own = hostIn(facts, member.name);
+    return !leader.isEmpty() && member.name != leader && saysLeader(hostIn(facts, leader)) && !own.patroni && own.live
            && !own.live->inRecovery;
 }
 
@@ -457,7 +457,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     status.scheduled = scheduledIn(list);
     status.restoreTests = restoreTestsOf(project, facts);
     for (const Host &host : project.hosts) {
-        const HostFacts found = facts.value(host.name);
+        const HostFacts &found = hostIn(facts, host.name);
         if (!facts.contains(host.name))
             status.unreachable << host.name;
         addCertificates(status, found);
@@ -476,7 +476,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     addComparison(status, facts);
     status.logical = logicalReplication(project, status.leader, facts);
     for (MemberStatus &member : status.members) {
-        member.ownSlots = ownSlots(facts.value(member.name), permanentSlots);
+        member.ownSlots = ownSlots(hostIn(facts, member.name), permanentSlots);
         member.takesWrites = writesBeside(status.leader, member, facts);
         member.ahead = aheadOfLeader(status, member, facts);
         member.cutOff = !member.ahead && onlySeemsToStream(status, member, facts);

@@ -69,7 +69,7 @@ EtcdStatus etcdStatus(const Project &project, const ClusterFacts &facts)
         EtcdVoterStatus voter;
         voter.host = host->name;
         voter.reached = facts.contains(host->name);
-        const HostFacts found = facts.value(host->name);
+        const HostFacts &found = hostIn(facts, host->name);
         if (found.etcdHealth) {
             voter.answers = true;
             voter.healthy = found.hasQuorum();

@@ -28,13 +28,13 @@ bool streams(const QString &member, const ClusterFacts &facts)
 
 bool followsNobody(const ClusterStatus &status, const MemberStatus &member, const ClusterFacts &facts)
 {
-    const HostFacts leading = facts.value(status.leader);
+    const HostFacts &leading = hostIn(facts, status.leader);
     if (member.name == status.leader || !servesIn(member.state) || !leading.live || leading.live->inRecovery
         || streams(member.name, facts))
         return false;
     // By the clock of this computer.
     const qint64 asked = leading.clock - leading.clockSkew;
-    const qint64 started = member.started.toMSecsSinceEpoch() - facts.value(member.name).clockSkew;
+    const qint64 started = member.started.toMSecsSinceEpoch() - hostIn(facts, member.name).clockSkew;
     return !member.started.isValid() || asked - started >= connectsWithin;
 }
 
@@ -42,7 +42,7 @@ bool onlySeemsToStream(const ClusterStatus &status, const MemberStatus &member, 
 {
     // One that does not tell may be its source.
     const bool mayBeServed = std::any_of(status.members.begin(), status.members.end(), [&](const MemberStatus &other) {
-        const std::optional<LivePostgres> live = facts.value(other.name).live;
+        const std::optional<LivePostgres> &live = hostIn(facts, other.name).live;
         return !live
                || std::ranges::find(live->replication, member.name, &ReplicationFact::name) != live->replication.end();
     });
@@ -55,8 +55,8 @@ std::optional<qint64> aheadOfLeader(const ClusterStatus &status, const MemberSta
                                      [&](const MemberStatus &other) { return other.name == status.leader; });
     if (leader == status.members.end() || member.timeline != leader->timeline || !followsNobody(status, member, facts))
         return std::nullopt;
-    const std::optional<qint64> written = memberDetail(facts.value(status.leader), status.leader).written;
-    const MemberDetail detail = memberDetail(facts.value(member.name), member.name);
+    const std::optional<qint64> written = memberDetail(hostIn(facts, status.leader), status.leader).written;
+    const MemberDetail detail = memberDetail(hostIn(facts, member.name), member.name);
     const std::optional<qint64> reached = std::max(detail.received, detail.replayed);
     return written && reached && *reached > *written ? std::optional(*reached - *written) : std::nullopt;
 }

@@ -42,7 +42,7 @@ std::optional<HeldElection> heldElection(const ClusterStatus &status, const Clus
         return std::nullopt;
     std::vector<Contender> contenders;
     for (const MemberStatus &member : status.members) {
-        const MemberDetail detail = memberDetail(facts.value(member.name), member.name);
+        const MemberDetail detail = memberDetail(hostIn(facts, member.name), member.name);
         const qint64 position = std::max(detail.received.value_or(0), detail.replayed.value_or(0));
         // Patroni asks nobody who is tagged nofailover.
         if (member.isListed() && servesIn(member.state) && !member.noFailover && member.timeline > 0 && position > 0)

@@ -29,7 +29,7 @@ LogicalReplication logicalReplication(const Project &project, const QString &lea
         take(host);
     if (const auto own = facts.constFind(leader); own != facts.constEnd())
         take(*own);
-    const bool isLeaderRead = facts.value(leader).live.has_value();
+    const bool isLeaderRead = hostIn(facts, leader).live.has_value();
     QStringList used = slotNames(found.declared);
     used.removeIf([&](const QString &name) { return isLeaderRead && !slotNames(found.present).contains(name); });
     for (const Host *member : project.withRole(Role::Postgres)) {

@@ -61,6 +61,14 @@ void ManualView::showTopic(const QString &topic)
     setSource(url, QTextDocument::MarkdownResource);
 }
 
+/// Qt would lay out the page again after each word that it reads from Markdown.
+void ManualView::doSetSource(const QUrl &name, QTextDocument::ResourceType type)
+{
+    document()->setLayoutEnabled(false);
+    QTextBrowser::doSetSource(name, type);
+    document()->setLayoutEnabled(true);
+}
+
 QVariant ManualView::loadResource(int type, const QUrl &name)
 {
     if (type == QTextDocument::ImageResource)
@@ -84,6 +92,7 @@ void ManualView::formatPage(const QUrl &url)
         if (format.headingLevel() > 0 && target.atStart() && headingAnchor(block.text()) == wanted)
             target = QTextCursor(block);
     }
+    document()->setLayoutEnabled(true);
     scalePictures();
     setTextCursor(target);
     if (target.atStart())
