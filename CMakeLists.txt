@@ -8,6 +8,7 @@ include(GNUInstallDirs)
 include(HowdahCompilerOptions)
 include(HowdahDependencies)
 include(HowdahVersion)
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 32)
 
 add_subdirectory(core)
 if(HOWDAH_BUILD_DESKTOP)

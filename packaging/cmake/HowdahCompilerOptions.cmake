@@ -17,6 +17,8 @@ if(HOWDAH_PRECOMPILED_HEADERS)
         message(FATAL_ERROR "HOWDAH_PRECOMPILED_HEADERS is for clang, which takes one such file for all targets; this compiler is ${CMAKE_CXX_COMPILER_ID}.")
     endif()
     set(CMAKE_CXX_COMPILE_OPTIONS_PIE -fPIC) # the file is the libraries', too
+    # Otherwise clang tries to merge each declaration that it reads from the file, as it would for C++20 modules.
+    add_compile_options("SHELL:-Xclang -fno-cxx-modules")
 endif()
 
 # Release builds are left alone: a distribution chooses its own launcher. A precompiled header names its checkout, so that ccache could serve

@@ -20,7 +20,7 @@ namespace {
 
 constexpr qint64 readAtMost = 4LL * 1024 * 1024; // bytes, of the end: years of a busy cluster
 
-constexpr std::array<std::pair<JournalEntry::Kind, const char *>, 4> kinds{{
+constexpr std::array<std::pair<JournalEntry::Kind, const char *>, 4> eventKindNames{{
     {JournalEntry::Kind::Asked, "operation"},
     {JournalEntry::Kind::Seen, "seen"},
     {JournalEntry::Kind::Raised, "alert"},
@@ -83,7 +83,7 @@ JournalEntry askedHere(const QDateTime &began, const QString &what, const QStrin
 QJsonObject toJson(const JournalEntry &entry)
 {
     QJsonObject object;
-    for (const auto &[kind, name] : kinds) {
+    for (const auto &[kind, name] : eventKindNames) {
         if (kind == entry.kind)
             object.insert(QStringLiteral("kind"), QLatin1String(name));
     }
@@ -109,7 +109,7 @@ std::optional<JournalEntry> journalEntry(const QJsonObject &object)
     JournalEntry entry;
     const QString name = object.value(QLatin1String("kind")).toString();
     bool known = false;
-    for (const auto &[kind, word] : kinds) {
+    for (const auto &[kind, word] : eventKindNames) {
         if (name == QLatin1String(word)) {
             entry.kind = kind;
             known = true;

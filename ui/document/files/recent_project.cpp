@@ -18,7 +18,7 @@ struct Words {
 
 constexpr int oldBackupDays = 2; // a full one a week and a differential one a day are the defaults
 
-struct Verdict {
+struct RecentHealth {
     State state;
     QString text;
 };
@@ -38,7 +38,7 @@ QString spokenLanguage()
     return QLocale::languageToCode(QLocale().language());
 }
 
-Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
+RecentHealth verdictOf(const ClusterStatus &status, const QDateTime &when)
 {
     const auto hosts = static_cast<qsizetype>(status.members.size());
     const auto missing = std::count_if(status.members.begin(), status.members.end(),
@@ -74,7 +74,7 @@ Verdict verdictOf(const ClusterStatus &status, const QDateTime &when)
 }
 
 /// The short words stay, unless an alert knows of worse: a disk that fills, a certificate that ends.
-Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
+RecentHealth withAlerts(const RecentHealth &verdict, const std::vector<Alert> &alerts)
 {
     const auto unexpected = std::ranges::find(alerts, false, &Alert::isExpected);
     if (unexpected != alerts.end() && unexpected->kind == AlertKind::Decommissioned)
@@ -89,7 +89,7 @@ Verdict withAlerts(const Verdict &verdict, const std::vector<Alert> &alerts)
     if (alerts.empty() || alerts.front().level > AlertLevel::Warning)
         return verdict;
     const State state = alerts.front().level == AlertLevel::Problem ? State::Problem : State::Warning;
-    return worse(state, verdict.state) == verdict.state ? verdict : Verdict{state, alerts.front().what};
+    return worse(state, verdict.state) == verdict.state ? verdict : RecentHealth{state, alerts.front().what};
 }
 
 void remember(RecentProject &entry, State state, const QDateTime &when)
@@ -224,7 +224,7 @@ void observe(RecentProject &entry, const Project &project, const ClusterStatus &
         observeNothing(entry, {}, when);
         return;
     }
-    const Verdict verdict = withAlerts(verdictOf(status, when), alerts);
+    const RecentHealth verdict = withAlerts(verdictOf(status, when), alerts);
     entry.state = verdict.state;
     entry.stateText = verdict.text;
     entry.when = when;

@@ -25,7 +25,7 @@ constexpr auto pgdgKey =
     "https://download.postgresql.org/pub/repos/yum/keys/PGDG-RPM-GPG-KEY-%3RHEL"; // %3: another architecture has another
 
 // pgBackRest and Patroni lean on EPEL. Of PGDG's extras only what the system has not, or has too old: EL 8's HAProxy is of 2018.
-constexpr std::array<YumRepository, 4> repositories{{
+constexpr std::array<YumRepository, 4> yumRepositories{{
     {"howdah-pgdg%1", "PostgreSQL %1", R"(pgdg[-_]?%1\b|/%1/redhat/)",
      "https://download.postgresql.org/pub/repos/yum/%1/redhat/rhel-$releasever-$basearch", pgdgKey},
     {"howdah-pgdg-common", "PostgreSQL, packages of all versions", R"(pgdg[-_]?common|/common/redhat/)",
@@ -76,7 +76,7 @@ std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &fa
     QString text = QStringLiteral("# Written by Howdah: the PGDG repositories and their dependencies.\n");
     bool isComplete = true;
     const QStringList versions = coveredVersions(platform, facts, platform.pgdgFile, QStringLiteral("[howdah-pgdg%1]"));
-    for (const YumRepository &one : repositories) {
+    for (const YumRepository &one : yumRepositories) {
         const bool isPerVersion = QLatin1String(one.id).contains(QLatin1String("%1"));
         for (const QString &version : isPerVersion ? versions : versions.first(1)) {
             const QRegularExpression known(filled(one.known, version), QRegularExpression::CaseInsensitiveOption);
