@@ -56,7 +56,7 @@ PYTHON
 # Counts what a run of packaging/update-translations would add, on a copy.
 count_missing() {
     local lupdate copy missing
-    lupdate=${LUPDATE:-$(command -v /usr/lib/qt6/bin/lupdate lupdate6 lupdate | head -n 1 || true)}
+    lupdate=${LUPDATE:-$(command -v /usr/lib/qt6/bin/lupdate lupdate6 lupdate | sed -n 1p || true)}
     [[ -n $lupdate ]] || return 0
     copy=$(mktemp -d)
     cp resources/i18n/howdah_*.ts "$copy/"

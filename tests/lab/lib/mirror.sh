@@ -13,7 +13,7 @@ mirror_targets() {
 mirror_plain() {
     local uri=$1
     case $uri in
-        mirror+file:*) uri=$(grep -v '^#' "${uri#mirror+file:}" | awk 'NF {print $1; exit}') ;;
+        mirror+file:*) uri=$(grep -v '^#' "${uri#mirror+file:}" | awk 'NF && !found++ {print $1}') ;;
     esac
     # The cache cannot look into TLS; packages are signed, so plain HTTP is enough.
     uri=${uri/#https:/http:}

@@ -237,7 +237,7 @@ build_earlier() {
     git -C "$root" archive "$1" | tar -x -C "$folder/source"
     { # with its own preset, which is how that release was tested
         cmake -S "$folder/source" -B "$folder/build" --preset joined -DHOWDAH_WERROR=OFF -DBUILD_TESTING=OFF -DHOWDAH_BUILD_DESKTOP=OFF
-        cmake --build "$folder/build" --target howdahctl
+        cmake --build "$folder/build" --parallel "$("$root/packaging/count-jobs" 1500)" --target howdahctl
     } >"$work/earlier.log" 2>&1 || die "$1 cannot be built: $(tail -n 20 "$work/earlier.log")"
     ok "$1 is built"
 }

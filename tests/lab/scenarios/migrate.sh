@@ -62,6 +62,6 @@ require_equal_dumps() {
     local member before
     member=$(leader)
     before=$(dump_digest "$member" "$1" -h "$(address old1)" -p "$source_port" -U postgres)
-    [[ $(dump_digest "$member" "$1") == "$before" ]] || die "the dumps of $1 differ: $(diff "$work"/migrate.dump{8,2} | head -n 20)"
+    [[ $(dump_digest "$member" "$1") == "$before" ]] || die "the dumps of $1 differ: $(diff "$work"/migrate.dump{8,2} | sed -n 1,20p)"
     ok "the rows, owners and privileges of $1 are equal ($(wc -l <"$work/migrate.dump2") lines)"
 }

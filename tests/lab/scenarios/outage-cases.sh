@@ -437,7 +437,7 @@ cursor.consume_stream(lambda change: first or first.append(cursor.send_feedback(
         # shellcheck disable=SC2086 # a command and its argument
         run $operation --yes -o json
         grep -qw feed "$work/run.err" || die "the preview does not name the slot"
-        json 'j["open"]' <"$work/run.out" | grep -qw feed || die "the result does not name the slot"
+        json 'j["open"]' <"$work/run.out" | grep -w feed >/dev/null || die "the result does not name the slot"
         await 90 "the cluster is healthy" healthy
     done
     await 30 "status reports it" has_alert consumer-disconnected "$primary"

@@ -19,10 +19,10 @@ application_has_ended() { ! as_root "$pgbench_host" systemctl -q is-active "$1";
 pgbench_init() {
     as_application pgbench-init "$1" "$2" pgbench -i -I dtGvp -s 2
     await 300 "pgbench has its tables" application_has_ended pgbench-init
-    application_output pgbench-init | grep -q '^done in' || die "pgbench -i: $(application_output pgbench-init)"
+    application_output pgbench-init | grep '^done in' >/dev/null || die "pgbench -i: $(application_output pgbench-init)"
 }
 
-pgbench_is_working() { application_output "pgbench-$1" | grep -qE '^progress: [0-9.]+ s, [1-9]'; }
+pgbench_is_working() { application_output "pgbench-$1" | grep -E '^progress: [0-9.]+ s, [1-9]' >/dev/null; }
 
 # pgbench_start NAME SERVERS PORT OPTION…: returns when all clients are connected and working
 pgbench_start() {

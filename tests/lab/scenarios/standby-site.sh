@@ -17,7 +17,7 @@ run() { "$@" >"$work/run.out" 2>&1 || die "$*: $(tail -n 40 "$work/run.out")"; }
 holds() {
     local project=$work/$1.howdah secrets=$work/$1.secrets
     { ctl status -o json 2>/dev/null || true; } | tee "$work/status.json" |
-        json "(lambda kinds: print([(a['kind'], a['what']) for a in j['alerts']], j['site']) or ($2))({a['kind'] for a in j['alerts']})" | tee -a /dev/stderr | tail -n 1 | grep -qx True
+        json "(lambda kinds: print([(a['kind'], a['what']) for a in j['alerts']], j['site']) or ($2))({a['kind'] for a in j['alerts']})" | tee -a /dev/stderr | tail -n 1 | grep -x True >/dev/null
 }
 drop_peer_site() { sed '/^peer_site:/,/^[a-z]/{/^peer_site:/d;/^ /d}'; }
 leader_of() { project=$work/$1.howdah secrets=$work/$1.secrets leader; }

@@ -19,10 +19,10 @@ deb() {
     local file
     [ -s "$work/apt-$1/done" ] || { apt_of "$1" update && echo yes >"$work/apt-$1/done"; }
     mkdir -p "$work/debs/$1"
-    file=$(find "$work/debs/$1" -name "$2_*.deb" | head -n 1)
+    file=$(find "$work/debs/$1" -name "$2_*.deb" | sed -n 1p)
     if [ -z "$file" ]; then
         (cd "$work/debs/$1" && apt_of "$1" download "$2")
-        file=$(find "$work/debs/$1" -name "$2_*.deb" | head -n 1)
+        file=$(find "$work/debs/$1" -name "$2_*.deb" | sed -n 1p)
     fi
     mkdir -p "$3"
     dpkg-deb -x "$file" "$3"

@@ -277,7 +277,7 @@ SPEC
 pack_pgbouncer() {
     local root=$work/roots/pgbouncer version
     if ! [ -x "$work/pgbouncer/source/pgbouncer" ]; then
-        (debian_source pgbouncer && cd source && ./configure --without-cares --disable-evdns && make -j2 pgbouncer) >"$work/pgbouncer.log" 2>&1 ||
+        (debian_source pgbouncer && cd source && ./configure --without-cares --disable-evdns && make -j"$(nproc)" pgbouncer) >"$work/pgbouncer.log" 2>&1 ||
             { tail -n 20 "$work/pgbouncer.log" >&2 && return 1; }
     fi
     version=$(find "$work/pgbouncer" -maxdepth 1 -name '*.dsc' | sed 's/.*_//; s/[-+].*//')
@@ -349,7 +349,7 @@ pack_timescaledb() {
                 PATH=/usr/pgsql-17/bin:$PATH
                 cmake -S source -B build -DAPACHE_ONLY=1 -DREGRESS_CHECKS=OFF -DTAP_CHECKS=OFF -DWARNINGS_AS_ERRORS=OFF \
                     -DSEND_TELEMETRY_DEFAULT=NO -DPG_CONFIG=/usr/pgsql-17/bin/pg_config -DCMAKE_BUILD_TYPE=Release -DCMAKE_C_COMPILER=gcc -DUSE_OPENSSL=0
-                make -C build -j2
+                make -C build -j"$(nproc)"
                 DESTDIR=$PWD/out make -C build install
                 umount /usr/pgsql-17' timescaledb "$work/pg-17.10"
             rmdir /usr/pgsql-17 || true
