@@ -5,8 +5,6 @@ elseif(HOWDAH_SANITIZE STREQUAL "address" AND CMAKE_CXX_COMPILER_ID MATCHES "Cla
     add_subdirectory(fuzz)
 endif()
 
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 16)
-
 add_library(howdah_test_main STATIC support/test_main.cpp support/source_path.cpp)
 target_link_libraries(howdah_test_main PUBLIC Qt6::Core GTest::gtest GTest::gmock PRIVATE howdah_options)
 target_include_directories(howdah_test_main PUBLIC "${CMAKE_SOURCE_DIR}")
@@ -55,7 +53,8 @@ add_test(NAME unit_schema COMMAND /usr/bin/python3 -B -m pytest -q -p no:cachepr
 set_tests_properties(unit_schema PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "HOWDAHCTL=$<TARGET_FILE:howdahctl>")
 add_test(NAME unit_member_programs COMMAND python3 -B -m unittest discover -b -s "${CMAKE_CURRENT_SOURCE_DIR}/unit/plan/member_check" -p *_test.py)
 set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "PYTHONPATH=${CMAKE_SOURCE_DIR}/core/plan/member_check/program")
-add_test(NAME unit_host_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/unit/host_programs")
+execute_process(COMMAND "${CMAKE_SOURCE_DIR}/packaging/count-jobs" 1000 OUTPUT_VARIABLE workers OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
+add_test(NAME unit_host_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider -n ${workers} "${CMAKE_CURRENT_SOURCE_DIR}/unit/host_programs")
 set_tests_properties(unit_host_programs PROPERTIES LABELS unit TIMEOUT 900 COST 90)
 
 # The window's tests mirror ui: one executable a folder, "wizard/hosts" in unit/ui/wizard_hosts. They need no display.
@@ -92,9 +91,9 @@ endif()
 # Where a program is one test, the longest begin first.
 if(CMAKE_UNITY_BUILD)
     set_tests_properties(unit_plan PROPERTIES COST 100)
-    set_tests_properties(unit_run unit_remote PROPERTIES COST 40)
+    set_tests_properties(unit_run unit_remote unit_workflow PROPERTIES COST 40)
     if(HOWDAH_BUILD_DESKTOP)
-        set_tests_properties(ui_monitor PROPERTIES COST 40)
+        set_tests_properties(ui_monitor ui_window PROPERTIES COST 40)
     endif()
 endif()
 

@@ -45,13 +45,15 @@ tests/lab/lab check
 program=howdahctl desktop=OFF
 [[ -n $headless ]] || { program=howdah desktop=ON; }
 
-say "Building $program"
-jobs=$(nproc)
+say "Building $program, and booting the lab: three hosts for PostgreSQL, one for HAProxy, an S3 endpoint"
 cmake --preset joined -DHOWDAH_BUILD_DESKTOP=$desktop -DBUILD_TESTING=OFF -B build/demo >/dev/null
-cmake --build build/demo --parallel "$jobs" --target "$program" -- --quiet
-
-say 'Booting the lab: three hosts for PostgreSQL, one for HAProxy, an S3 endpoint'
+# With larger pages, clang takes a sixth less time.
+GLIBC_TUNABLES=glibc.malloc.hugetlb=1 setsid cmake --build build/demo --parallel "$(packaging/count-jobs 1500)" --target "$program" -- --quiet &
+build=$!
+trap 'kill -- "-$build" 2>/dev/null' EXIT
 tests/lab/lab up --hosts "pg1:$system,pg2:$system,pg3:$system,lb1:$system"
+wait "$build"
+trap - EXIT
 work=${HOWDAH_DEMO_DIR:-${XDG_CACHE_HOME:-$HOME/.cache}/howdah/demo}
 tests/lab/project "$work"
 tests/lab/lab known-hosts >"$work/known_hosts"

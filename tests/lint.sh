@@ -30,6 +30,7 @@ if ! git -c safe.directory='*' cat-file -e "$base^{commit}" 2>/dev/null; then
 fi
 [[ -z $changed ]] || tidy_options=(--base "$base" --budget 86400 "${tidy_options[@]}")
 
+jobs=$(packaging/count-jobs 1000)
 max_lines=500
 max_bytes=$((1024 * 1024))
 # clang-format's opinion changes with its version; Debian 12's decides.
@@ -69,14 +70,14 @@ done
 check_format() {
     [[ ${#sources[@]} -gt 0 ]] || return 0
     local version
-    version=$(clang-format --version | grep -oE '[0-9]+' | head -n 1)
+    version=$(clang-format --version | grep -oE '[0-9]+' | sed -n 1p)
     if [[ -n $fix && $version != "$format_version" ]]; then
         printf 'lint: clang-format %s would format in another way than version %s: nothing was formatted\n' "$version" "$format_version" >&2
     elif [[ -n $fix ]]; then
         printf '%s\n' "${sources[@]}" | xargs clang-format -i
         return 0
     fi
-    if ! printf '%s\n' "${sources[@]}" | xargs -n 16 -P 2 clang-format --dry-run -Werror --ferror-limit=3; then
+    if ! printf '%s\n' "${sources[@]}" | xargs -n 16 -P "$jobs" clang-format --dry-run -Werror --ferror-limit=3; then
         if [[ $version == "$format_version" ]]; then
             fail "clang-format would change the files above; run: tests/lint.sh --quick --fix"
         else
@@ -88,7 +89,7 @@ check_format() {
 check_scripts() {
     [[ ${#scripts[@]} -gt 0 ]] || return 0
     # From each script's own folder, so that it finds what it sources.
-    printf '%s\n' "${scripts[@]}" | xargs -n 4 -P 2 shellcheck --external-sources --source-path=SCRIPTDIR ||
+    printf '%s\n' "${scripts[@]}" | xargs -n 4 -P "$jobs" shellcheck --external-sources --source-path=SCRIPTDIR ||
         fail "shellcheck has found the above"
 }
 
@@ -140,6 +141,7 @@ if [[ $mode != tidy ]]; then
     check_files
     tests/lab/check-manifest || fail "correct tests/lab/manifest"
     tests/lab/check-assertions || fail "correct the assertions in tests/lab/scenarios/common.sh"
+    tests/lab/check-pipes "${scripts[@]}" || fail "correct the pipelines above"
     tests/words.sh || fail "remove what tests/words.sh has found"
     tests/translations.sh || fail "translate what tests/translations.sh has found"
     printf 'lint: %d files, %d of them C++, %d scripts\n' "${#existing[@]}" "${#sources[@]}" "${#scripts[@]}"

@@ -16,6 +16,7 @@
 #
 #   --resume                    skips the tests that have passed; without it, the results of the selected tests are discarded
 #   --budget MINUTES            starts no lab test that is expected to end later than that
+#   --shard I/N                 one of N parts of tests/lab/manifest, or of the selected tiers, with about the same expected time
 #
 # Exit codes: 0 all tests have passed, 1 a failure, 2 usage error, 3 some tests have not run.
 set -euo pipefail
@@ -25,7 +26,7 @@ exec </dev/null
 source tests/results.sh
 
 declare -A wanted=()
-scenarios=() resume=''
+scenarios=() resume='' shard=''
 while [[ $# -gt 0 ]]; do
     option=$1
     shift
@@ -44,6 +45,11 @@ while [[ $# -gt 0 ]]; do
             export HOWDAH_TEST_DEADLINE=$((EPOCHSECONDS + $1 * 60))
             shift
             ;;
+        --shard)
+            shard=${1:-}
+            tests/lab/shard "$shard" >/dev/null
+            shift
+            ;;
         --resume) resume=yes ;;
         --fast) wanted[quick]=yes ;;
         --lint | --smoke | --sanitizers | --lab | --long | --faults | --package) wanted[${option#--}]=yes ;;
@@ -52,8 +58,17 @@ while [[ $# -gt 0 ]]; do
         *) printf 'run: unknown option %s; see the head of tests/run.sh\n' "$option" >&2 && exit 2 ;;
     esac
 done
-[[ ${#wanted[@]} -gt 0 ]] || wanted[quick]=yes
 is() { [[ -n ${wanted[$1]:-} ]]; }
+if [[ -n $shard ]]; then
+    if is quick || is lint || is sanitizers || is scenario; then
+        printf 'run: --shard splits only lab tests; use it alone, or with --smoke, --lab, --long, --faults or --package\n' >&2
+        exit 2
+    fi
+    mapfile -t scenarios < <(tests/lab/shard "$shard" "${!wanted[@]}")
+    [[ ${#scenarios[@]} -gt 0 ]] || { printf 'run: shard %s has no test; use fewer shards\n' "$shard" >&2 && exit 2; }
+    wanted=([scenario]=yes)
+fi
+[[ ${#wanted[@]} -gt 0 ]] || wanted[quick]=yes
 
 declare -A labels_of=([quick]='unit|ui|loopback' [smoke]=smoke [sanitizers]='lint|asan|tsan|fuzz' [lab]=lab [long]=long [faults]=faults
     [package]=package [scenario]="scenario-($(IFS='|' && printf '%s' "${scenarios[*]}"))")
@@ -67,8 +82,11 @@ with_lab=''
 if is smoke || is scenario || is lab || is long || is faults; then with_lab=yes; fi
 tree=joined
 
-jobs=$(nproc)
-jobs=$((jobs < 2 ? jobs : 2))
+build_jobs=$(packaging/count-jobs 1500)
+# Many unit tests wait for a process, so a core runs two of them. The labs and the sanitizers use all the time that they get.
+if [[ -n $with_lab ]] || is sanitizers; then per_core=1; else per_core=2; fi
+test_jobs=$(packaging/count-jobs 1000 "$per_core")
+export CTEST_PARALLEL_LEVEL=$build_jobs # for the sanitizers' own ctest
 runtime=$(mktemp -d "${TMPDIR:-/tmp}/howdah-run.XXXXXX") # mktemp makes it 0700, as Qt and D-Bus want it
 trap 'rm -rf "$runtime"' EXIT
 export XDG_RUNTIME_DIR=${XDG_RUNTIME_DIR:-$runtime}
@@ -109,7 +127,7 @@ build() {
     shift
     configure "$preset" || return
     # With larger pages, clang takes a sixth less time.
-    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" --parallel "$jobs" "$@" -- --quiet
+    GLIBC_TUNABLES=glibc.malloc.hugetlb=1 cmake --build --preset "$preset" --parallel "$build_jobs" "$@" -- --quiet
 }
 
 print_timings() {
@@ -125,14 +143,14 @@ run_ctest() {
         # A failed sanitizer suite prints the output of its own ctest, which has the same test names but another total.
         [[ $line =~ ^\ *[0-9]+/([0-9]+)\ Test ]] || continue
         [[ ${total:=${BASH_REMATCH[1]}} != "${BASH_REMATCH[1]}" ]] || record_result "$line"
-    done < <(exec setpriv --pdeathsig TERM ctest --test-dir "build/$tree" --parallel "$jobs" --output-on-failure --no-tests=error \
+    done < <(exec setpriv --pdeathsig TERM ctest --test-dir "build/$tree" --parallel "$test_jobs" --output-on-failure --no-tests=error \
         --no-label-summary -R "^($(IFS='|' && printf '%s' "${pending[*]}"))\$" 2>&1)
     wait $!
 }
 
 room=$(df --output=avail -m . | tail -n 1)
 [[ -d build/$tree || $room -ge $megabytes ]] || {
-    printf 'run: only %d MB are free on the file system of this checkout, and these tests want %d\n' "$room" "$megabytes" >&2
+    printf 'run: only %d MB are free on the file system of this checkout, but these tests require %d\n' "$room" "$megabytes" >&2
     exit 1
 }
 parts=(build tests)
@@ -159,14 +177,14 @@ done
 rm -f "$results"/*.cluster
 
 systems=${wanted[scenario]:-}${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
-stores=${wanted[long]:-}
-[[ " ${scenarios[*]} " != *' repositories '* ]] || stores=yes
+stores=''
+[[ ! " ${pending[*]} " =~ \ lab-(repositories|standby-site)\  ]] || stores=yes
 [[ -z $with_lab$systems ]] || phase "lab dependencies" tests/lab/install-deps ${systems:+systems} ${stores:+stores}
 
 # The random walk through the window lasts a minute in each build, AddressSanitizer's among them.
 ! { is long && is sanitizers; } || export HOWDAH_WALK_SECONDS=60
 
-! is package || CMAKE_BUILD_PARALLEL_LEVEL=$jobs phase "packages" packaging/package
+[[ " ${pending[*]}" != *' package-'* ]] || phase "packages" packaging/package
 
 targets=()
 ! is quick || targets+=(tests_unit tests_ui tests_loopback)

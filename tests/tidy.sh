@@ -140,9 +140,9 @@ awk -F/ -v size="$batch_size" -v batches="$work/batches" '
     }' "$work/todo"
 
 started=$SECONDS rc=0
-jobs=$(nproc)
+jobs=$(packaging/count-jobs 1500)
 export TIDY_CHECKS=$extra_checks TIDY_WORK=$work TIDY_STAMPS=$stamps TIDY_ROOT=$root TIDY_DEADLINE=$(($(date +%s) + budget))
-find "$work/batches" -type f | sort -V | xargs -n 1 -P $((jobs < 2 ? jobs : 2)) tests/tidy-batch.sh || rc=1
+find "$work/batches" -type f | sort -V | xargs -n 1 -P "$jobs" tests/tidy-batch.sh || rc=1
 
 left=0
 [[ ! -f $work/left ]] || left=$(wc -l <"$work/left")

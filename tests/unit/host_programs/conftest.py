@@ -91,8 +91,15 @@ class Member:
         return self.run("upgrade." + program, ".upgrading", **common | order)
 
 
+def memory_file_system():
+    """The tests copy and sync many small files. None if it is too small, as in most containers, or if TMPDIR is set."""
+    state = os.statvfs("/dev/shm")
+    is_usable = state.f_bavail * state.f_frsize > 4 << 30 and not state.f_flag & os.ST_NOEXEC
+    return "/dev/shm" if is_usable and "TMPDIR" not in os.environ else None
+
+
 def temporary_directory():
-    directory = tempfile.TemporaryDirectory(prefix="howdah-test.")
+    directory = tempfile.TemporaryDirectory(prefix="howdah-test.", dir=memory_file_system())
     if ACCOUNT:
         shutil.chown(directory.name, "postgres")
     return directory

@@ -79,8 +79,9 @@ Scene lookedInside()
                 auto *page = new ui::DisksPage(*workspace);
                 page->select("pg2", "/dev/nvme2n1");
                 auto *look = page->findChild<QPushButton *>("lookInside");
+                const QString before = look->text();
                 look->click();
-                static_cast<void>(waitUntil([&] { return look->isEnabled() && look->text().contains("again"); }));
+                static_cast<void>(waitUntil([&] { return look->isEnabled() && look->text() != before; }));
                 return page;
             }};
 }
