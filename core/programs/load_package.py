@@ -1,29 +1,44 @@
-"""Does what "python -m howdah" does, with the modules in the first argument. Nothing is written to the host, whose disks may be full."""
+"""MAIN SOURCES [ARGUMENT...]: does what "python -m MAIN" does, with the modules of the package howdah in SOURCES.
 
-import importlib.abc
-import importlib.machinery
+Nothing is written to the host, whose disks may be full. This runs for every WAL file, so it imports little.
+"""
+
 import re
-import runpy
 import sys
-import traceback
+from importlib.machinery import ModuleSpec
 from typing import Any, Optional
 
+MAIN = sys.argv.pop(1)
 PARTS = re.split(r"(?m)^#### (\S+)\.py\n", sys.argv.pop(1))
 SOURCES = {path.replace("/", "."): text for path, text in zip(PARTS[1::2], PARTS[2::2])}
 
 
-class Importer(importlib.abc.MetaPathFinder, importlib.abc.SourceLoader):
-    def find_spec(self, name: str, path: Any, target: Any = None) -> Optional[importlib.machinery.ModuleSpec]:
-        is_ours = name.partition(".")[0] == "howdah"
-        return importlib.machinery.ModuleSpec(name, self, is_package=name not in SOURCES) if is_ours else None
-
-    def get_filename(self, name: str) -> str:
-        return name.replace(".", "/") + ".py"
-
-    def get_data(self, path: Any) -> bytes:
-        return SOURCES.get(path[:-3].replace("/", "."), "").encode()
+def execute(name: str, namespace: Any) -> None:
+    exec(compile(SOURCES.get(name, ""), name.replace(".", "/") + ".py", "exec"), namespace)
 
 
-sys.meta_path.insert(0, Importer())
-sys.excepthook = traceback.print_exception  # the built-in one shows source lines only from files
-runpy.run_module("howdah", run_name="__main__")
+class Importer:
+    def find_spec(self: Any, name: str, path: Any, target: Any = None) -> Optional[ModuleSpec]:
+        return ModuleSpec(name, self, is_package=name not in SOURCES) if name.partition(".")[0] == "howdah" else None
+
+    def create_module(self, spec: ModuleSpec) -> None:
+        return None
+
+    def exec_module(self, module: Any) -> None:
+        execute(module.__name__, vars(module))
+
+    def get_source(self, name: str) -> Optional[str]:
+        return SOURCES.get(MAIN if name == "__main__" else name)
+
+
+def print_exception(*details: Any) -> None:
+    """The built-in hook shows source lines only from files."""
+    import traceback
+
+    traceback.print_exception(*details)
+
+
+IMPORTER = Importer()
+sys.meta_path.insert(0, IMPORTER)
+sys.excepthook = print_exception
+execute(MAIN, {"__name__": "__main__", "__loader__": IMPORTER})

@@ -7,11 +7,13 @@
 
 namespace howdah {
 
-QStringList hostProgramArguments(const char *module, const QJsonObject &order)
+namespace {
+
+/// For load_package.py: these modules, and all that they import.
+QString sourcesWithImports(QStringList modules)
 {
     static const QRegularExpression import(QStringLiteral(R"(^from howdah\.(\S+) import )"),
                                            QRegularExpression::MultilineOption);
-    QStringList modules{QLatin1String(module), QStringLiteral("__main__")};
     QString sources;
     for (qsizetype next = 0; next < modules.size(); ++next) {
         const QString path = QStringLiteral("howdah/%1.py").arg(QString(modules[next]).replace(u'.', u'/'));
@@ -22,7 +24,21 @@ QStringList hostProgramArguments(const char *module, const QJsonObject &order)
                 modules << match.captured(1);
         }
     }
-    return {sources, modules.first(), QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))};
+    return sources;
+}
+
+} // namespace
+
+QStringList hostProgramArguments(const char *module, const QJsonObject &order)
+{
+    return {sourcesWithImports({QLatin1String(module), QStringLiteral("__main__")}), QLatin1String(module),
+            QString::fromUtf8(QJsonDocument(order).toJson(QJsonDocument::Compact))};
+}
+
+QString hostProgramFile(const QStringList &modules)
+{
+    return QStringLiteral("import sys\n\nsys.argv.insert(2, r'''\n%1''')\n\n%2")
+        .arg(sourcesWithImports(modules), hostScript("load_package.py"));
 }
 
 Command hostProgram(const char *module, const QJsonObject &order)

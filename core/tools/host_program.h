@@ -13,4 +13,8 @@ namespace howdah {
 /// Runs that module as root, with Patroni's Python.
 [[nodiscard]] Command hostProgram(const char *module, const QJsonObject &order);
 
+/// One Python file with these modules and all that they import, so that a rename replaces all of them at once. `python FILE howdah.MODULE`
+/// runs one as a script.
+[[nodiscard]] QString hostProgramFile(const QStringList &modules);
+
 } // namespace howdah

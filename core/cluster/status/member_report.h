@@ -23,7 +23,7 @@ struct MemberReport {
     };
     State state = State::NotAsked;
     std::vector<MemberFault> faults{};
-    QString obstacle{};                 ///< why it does not fence itself; see member_fence.py
+    QString obstacle{};                 ///< why it does not fence itself; see howdah/member/fence.py
     std::optional<MemberFault> fence{}; ///< the cause and time of its last fence
     bool isFenced = false;
     QStringList consumers{};    ///< the logical slots that are in use

@@ -21,7 +21,7 @@ report_links() {
     done
 }
 
-# DIRECTORY: the WAL backlogs (wal_backlog.py) next to it and to its pg_wal in which a file waits. "?" if a disk cannot be read.
+# DIRECTORY: the WAL backlogs (howdah/member/backlog.py) next to it and to its pg_wal in which a file waits. "?" if a disk cannot be read.
 report_backlogs() {
     for part in "$1" "$1/pg_wal"; do
         [ "$part" = "$1" ] || [ -L "$part" ] || continue

@@ -6,7 +6,7 @@ namespace howdah {
 
 enum class SiteRole { Unknown, Primary, Standby };
 
-/// The state of one of two sites: see core/plan/member_check/program/member_site.py.
+/// The state of one of two sites: see core/programs/howdah/site/state.py.
 struct SiteFacts {
     // From Patroni's dynamic configuration.
     SiteRole role = SiteRole::Unknown;

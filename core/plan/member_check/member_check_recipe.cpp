@@ -8,8 +8,10 @@
 #include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
+#include "core/resource/act.h"
 #include "core/resource/files.h"
 #include "core/resource/service.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 
 #include <QJsonArray>
@@ -24,31 +26,27 @@ constexpr auto memberFileHeader = "# Written by Howdah.\n";
 ManagedFile memberLauncher(const QString &path, const char *options, const char *module)
 {
     const QString text =
-        QStringLiteral("#!/bin/sh\n%1program='%2%3/%4'\n%5")
-            .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleDirectory,
+        QStringLiteral("#!/bin/sh\n%1program='%2%3 howdah.%4'\n%5")
+            .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleFile,
                  QLatin1String(module), hostScript("run_member_program.sh"));
     return {.path = path, .content = Secret(text.toUtf8()), .mode = 0755};
 }
 
-/// Each file follows those that it imports, because the server can run them at any time.
+/// The code comes first, because the server can run a launcher at any time.
 const std::vector<ManagedFile> &memberProgramFiles()
 {
-    static const std::vector<ManagedFile> all = [] {
-        std::vector<ManagedFile> files;
-        for (const char *name : {"member_processes.py", "wal_backlog.py", "wal_transfer.py", "member_api.py",
-                                 "member_probes.py", "member_shutdown.py", "member_fence.py", "member_timelines.py",
-                                 "member_divergence.py", "member_site.py", "site_control.py", "member_check.py"})
-            files.push_back({MemberCheckNames::moduleDirectory + QStringLiteral("/") + QLatin1String(name),
-                             Secret(memberFileHeader + hostScript(name).toUtf8())});
-        files.push_back(memberLauncher(MemberCheckNames::walProgram, "-S ", "wal_transfer.py"));
-        files.push_back(memberLauncher(MemberCheckNames::siteProgram, "", "site_control.py"));
-        files.push_back(memberLauncher(MemberCheckNames::program, "", "member_check.py"));
-        return files;
-    }();
+    constexpr auto wal = "member.wal_transfer";
+    constexpr auto site = "site.control";
+    constexpr auto check = "member.check";
+    static const std::vector<ManagedFile> all{
+        {MemberCheckNames::moduleFile, Secret(memberFileHeader + hostProgramFile({wal, site, check}).toUtf8())},
+        memberLauncher(MemberCheckNames::walProgram, "-S ", wal),
+        memberLauncher(MemberCheckNames::siteProgram, "", site),
+        memberLauncher(MemberCheckNames::program, "", check)};
     return all;
 }
 
-/// The class Settings of member_api.py.
+/// The class Settings of howdah/member/settings.py.
 QByteArray memberCheckSettings(const PlanContext &context, const Host &host)
 {
     const Project &project = context.project;
@@ -106,6 +104,9 @@ void planMemberCheck(const PlanContext &context, const Host &host, PlanBuilder &
         step.refuse(blocked->error);
     }
     unread.settle(step);
+    if (const QString former = MemberCheckNames::formerModuleDirectory; facts.file(former).kind == FileKind::Directory)
+        step.add(Act::always(PlanText::tr("Remove %1").arg(former),
+                             {Command::program({QStringLiteral("rm"), QStringLiteral("-rf"), former})}));
     plan.add(std::move(step));
 }
 
@@ -122,7 +123,7 @@ void askForMemberCheck(const Project &project, FactRequest &request)
     const MemberCheckNames names{project.cluster};
     for (const ManagedFile &file : memberProgramFiles())
         request.files << file.path;
-    request.files << names.stateFile();
+    request.files << names.stateFile() << MemberCheckNames::formerModuleDirectory;
 }
 
 } // namespace howdah

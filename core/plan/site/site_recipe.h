@@ -18,12 +18,12 @@ namespace howdah {
 [[nodiscard]] QString tlsSiteTrustFile(const QString &cluster);
 [[nodiscard]] QStringList peerHbaRules(const Project &project);
 [[nodiscard]] YamlNode::Map standbyClusterConfig(const Project &project);
-/// Settings.peer of member_api.py.
+/// PeerSettings of howdah/member/settings.py.
 [[nodiscard]] QJsonObject peerSettings(const Project &project);
 /// Adds the digests to the dynamic configuration, and leaves out the rules of a site that has diverged.
 void adjustDynamicConfigForSite(const PlanContext &context, YamlNode::Map &wanted);
 
-/// A command of site_control.py.
+/// A command of howdah/site/control.py.
 [[nodiscard]] Command siteControl(const Project &project, const QStringList &arguments);
 /// For a change that the other site must know of first, unless it does.
 [[nodiscard]] std::optional<Error> refusalOfOutdatedPeer(const Project &project, const ClusterFacts &facts,

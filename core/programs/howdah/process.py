@@ -15,11 +15,6 @@ class Stop(Exception):
     """The arguments are an error code and its detail."""
 
 
-def parse_lsn(text: str) -> int:
-    high, low = text.split("/")
-    return int(high, 16) << 32 | int(low, 16)
-
-
 def parse_time(seconds: str, fraction: Optional[str]) -> float:
     whole = datetime.datetime.strptime(seconds + " +0000", "%Y-%m-%d %H:%M:%S %z")
     return whole.timestamp() + float("0." + (fraction or "0"))

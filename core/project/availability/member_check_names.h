@@ -12,7 +12,10 @@ struct MemberCheckNames {
     static constexpr QLatin1String walProgram{"/usr/local/lib/howdah/pgbackrest-wal"};
     static constexpr QLatin1String program{"/usr/local/lib/howdah/member-check"};
     static constexpr QLatin1String siteProgram{"/usr/local/lib/howdah/site-control"};
-    static constexpr QLatin1String moduleDirectory{"/usr/local/lib/howdah/member"};
+    /// The code of all three.
+    static constexpr QLatin1String moduleFile{"/usr/local/lib/howdah/member-programs.py"};
+    /// Where release 0.9.0 has it.
+    static constexpr QLatin1String formerModuleDirectory{"/usr/local/lib/howdah/member"};
 
     [[nodiscard]] QString unit() const { return QStringLiteral("member_check_%1.service").arg(cluster); }
     [[nodiscard]] QString stateDirectory() const { return QStringLiteral("/run/member_check_") + cluster; }

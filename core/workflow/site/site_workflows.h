@@ -4,7 +4,7 @@
 
 namespace howdah {
 
-/// A change of a site's role. The commands are those of site_control.py, and need no secrets.
+/// A change of a site's role. The commands are those of howdah/site/control.py, and need no secrets.
 class SiteWorkflow : public Workflow {
 public:
     [[nodiscard]] Result<Survey> survey(ClusterSession &session, const std::stop_token &stop) const override;

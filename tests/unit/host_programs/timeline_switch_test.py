@@ -1,8 +1,6 @@
 """A member's restore_command under a real standby, because it relies on the order in which PostgreSQL requests files."""
 
-import shutil
-
-from conftest import CORE, Member, call
+from conftest import Member, call
 
 PGBACKREST = """#!/bin/bash
 [ "$1" != version ] || exec echo pgBackRest 2.55.1
@@ -12,7 +10,6 @@ exec cp "${0%/*}/archive/${*: -2:1}" "${*: -1}"
 
 def test_a_standby_skips_what_the_old_leader_archived_after_the_failover(member, request):
     root = member.home.parent
-    shutil.copytree(CORE / "plan/member_check/program", root / "program")
     (root / "pgbackrest").write_text(PGBACKREST)
     (root / "pgbackrest").chmod(0o755)
     call("mkdir", root / "archive")
@@ -37,6 +34,6 @@ def test_a_standby_skips_what_the_old_leader_archived_after_the_failover(member,
     call("cp", leader.data / "pg_wal/00000002.history", root / "archive")
     archive_row("abandoned")
 
-    replica = start_standby("replica", leader, f"restore_command = 'PATH={root}:$PATH python3 -B {root}/program/wal_transfer.py demo archive-get %f %p'")
+    replica = start_standby("replica", leader, f"restore_command = 'PATH={root}:$PATH PYTHONPATH={root} python3 -B -m howdah.member.wal_transfer demo archive-get %f %p'")
     replica.await_value("SELECT count(*) FROM rows", "3")
     assert replica.sql("SELECT name FROM rows ORDER BY 1").split() == ["archived", "before", "new"]

@@ -181,7 +181,8 @@ TEST(Destruction, ASiteIsEmptiedByOneWorkflow)
     const QString rejoin = QStringLiteral("core/workflow/site/site_rejoin.cpp");
     expectOnlyIn(QStringLiteral(R"(\bset_site_data_aside\.sh\b)"), {rejoin});
     expectOnlyIn(QStringLiteral(R"re(siteControl\(.*"forget")re"), {rejoin});
-    expectOnlyIn(QStringLiteral("deleterange"), {QStringLiteral("core/plan/member_check/program/site_control.py")});
+    expectOnlyIn(QStringLiteral("deleterange"), {QStringLiteral("core/programs/howdah/etcd.py")});
+    expectOnlyIn(QStringLiteral(R"(\.delete_below\b)"), {QStringLiteral("core/programs/howdah/site/control.py")});
 }
 
 // Except the objects that the service check and a drill create for themselves, the pooler's own role and schema, and the interim database and role of a recovery.

@@ -166,9 +166,6 @@ TEST(HostScripts, tools_are_called_from_one_place)
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
     EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
-              "core/plan/member_check/program/site_control.py\n"
-              "core/plan/member_check/program/wal_backlog.py\n"
-              "core/plan/member_check/program/wal_transfer.py\n"
               "core/tools/scripts/pgbackrest.sh\n"
               "templates/pgbackrest_CLUSTER@.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"
@@ -180,20 +177,18 @@ TEST(HostScripts, tools_are_called_from_one_place)
               "core/tools/tool_calls.cpp\n");
 }
 
-// Apart from http.sh, these test whether a port is open, read a certificate, send a request to S3, or carry rsync. The start after an upgrade has
-// its own client, because it polls locally during the downtime and logs in with the password in the member's file.
+// Apart from http.sh and rest.py, these test whether a port is open, read a certificate, send a request to S3, or carry rsync.
 TEST(HostScripts, patroni_has_one_http_client)
 {
     EXPECT_EQ(
         matching(scriptsAndTemplates(), R"(/dev/tcp/|\bs_client\b|\b(curl|wget) |\bwrap_socket\b|\bHTTPConnection\b)"),
         "core/facts/live/resident_http.py\n"
         "core/facts/live/services.sh\n"
-        "core/plan/member_check/program/member_api.py\n"
         "core/plan/recipes/patroni/await_certificate.sh\n"
         "core/preflight/backup/send_https.py\n"
         "core/preflight/backup/send_https.sh\n"
         "core/preflight/ports/probe_ports.sh\n"
-        "core/programs/howdah/upgrade/start.py\n"
+        "core/programs/howdah/rest.py\n"
         "core/programs/howdah/upgrade/tunnel.py\n"
         "core/tools/scripts/http.sh\n"
         "core/workflow/alerting/send_test_alert.py\n"

@@ -7,15 +7,15 @@ import shlex
 import sys
 from typing import Any, Dict, List, NamedTuple, Optional, Set
 
-from howdah.process import Stop, TIME, output_of, parse_lsn, parse_time, run, time_text
+from howdah.process import Stop, TIME, output_of, parse_time, run, time_text
 from howdah.restore.order import RESTORE
 from howdah.server.member import MEMBER, program
+from howdah.wal import Fork, parse_history, parse_lsn, segment_name, segment_number, timeline_of
 
 FAILOVER = "no recovery target specified"  # the reason in a history file when no WAL was skipped on purpose
 
 Backup = Dict[str, Any]  # an entry of "pgbackrest info"
 Commit = NamedTuple("Commit", [("time", float), ("lsn", int)])
-Fork = NamedTuple("Fork", [("timeline", int), ("lsn", int), ("reason", str)])
 
 
 class Damaged(Exception):
@@ -74,27 +74,26 @@ class Archive:
         """Where each ancestor of the timeline ends, oldest first."""
         if self.histories.get(timeline, []) is None:
             text = output_of(run(pgbackrest("repo-get", "%s/%08X.history" % (self.folder, timeline))))
-            rows = re.findall(r"(?m)^(\d+)\t(\S+)\t(.*)$", text)
+            rows = parse_history(text)
             # After a recovery to before an earlier fork, the file still lists that fork. The positions then do not ascend.
-            self.histories[timeline] = [Fork(int(parent), min(parse_lsn(later[1]) for later in rows[index:]), reason)
-                                        for index, (parent, _, reason) in enumerate(rows)]
+            self.histories[timeline] = [fork._replace(lsn=min(later.lsn for later in rows[index:])) for index, fork in enumerate(rows)]
         return self.histories.get(timeline) or []
 
     def contains(self, timeline: int, backup: Backup) -> bool:
-        own = int(backup["archive"]["stop"][:8], 16)
+        own = timeline_of(backup["archive"]["stop"])
         end = parse_lsn(backup.get("lsn", {}).get("stop") or "0/0")  # older versions of pgBackRest do not report it
         return own == timeline or any(fork.timeline == own and end <= fork.lsn for fork in self.forks(timeline))
 
     def timelines(self) -> List[int]:
-        return sorted({int(name[:8], 16) for name in self.segments})
+        return sorted({timeline_of(name) for name in self.segments})
 
     def number(self, segment: str) -> int:
-        return (int(segment[8:16], 16) << 32) // self.size + int(segment[16:], 16)
+        return segment_number(segment, self.size)
 
     def segment(self, timeline: int, number: int) -> str:
         """The file that a recovery along the timeline reads at this position."""
         owner = next((fork.timeline for fork in self.forks(timeline) if number < fork.lsn // self.size), timeline)
-        return "%08X%08X%08X" % (owner, *divmod(number, (1 << 32) // self.size))
+        return segment_name(owner, number, self.size)
 
     def path(self, timeline: int) -> List[str]:
         return sorted((name for name in self.segments if name == self.segment(timeline, self.number(name))), key=self.number)
@@ -127,7 +126,7 @@ class Archive:
 
     def active_timeline(self) -> int:
         """The timeline with the latest commit, among those that contain the newest backup. The highest number may be that of a restore test."""
-        own = int(self.backups[0]["archive"]["stop"][:8], 16)
+        own = timeline_of(self.backups[0]["archive"]["stop"])
         candidates = [timeline for timeline in sorted({own, *self.timelines()}) if self.contains(timeline, self.backups[0])]
         return max(candidates, key=lambda timeline: ((self.last_commit(timeline) or Commit(0, 0)).time, timeline))
 
@@ -141,7 +140,7 @@ class Archive:
 
     def later_timelines(self, timeline: int, backup: Backup, reached: float, end: int) -> List[str]:
         """Describes each timeline with commits that the replay left out and that no later write superseded."""
-        since_backup = {fork.timeline: fork for fork in self.forks(timeline) if fork.timeline >= int(backup["archive"]["stop"][:8], 16)}
+        since_backup = {fork.timeline: fork for fork in self.forks(timeline) if fork.timeline >= timeline_of(backup["archive"]["stop"])}
         found = []
         for other in self.timelines():
             commit, fork = self.last_commit(other), since_backup.get(other)

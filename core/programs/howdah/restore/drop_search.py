@@ -9,7 +9,7 @@ import os
 import re
 from typing import Dict, Iterable, List, NamedTuple, Set, Tuple
 
-from howdah.process import Stop, TIME, parse_lsn, parse_time, time_text, values_of
+from howdah.process import Stop, TIME, parse_time, time_text, values_of
 from howdah.restore.archive import Archive, Backup, Damaged
 from howdah.restore.files import restore_files
 from howdah.restore.order import RESTORE
@@ -17,6 +17,7 @@ from howdah.restore.search import wal_records
 from howdah.restore.stepped_replay import SteppedReplay
 from howdah.server.member import MEMBER, psql
 from howdah.server.sql import sql_name, sql_string, tool_error
+from howdah.wal import parse_lsn
 
 PAGE = 8192
 FIRST_USER_OID = 16384

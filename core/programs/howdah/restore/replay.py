@@ -6,7 +6,7 @@ import re
 import sys
 from typing import Any, Dict, List, Optional
 
-from howdah.process import Stop, TIME, output_of, parse_lsn, parse_time, time_text, values_of, write_synced
+from howdah.process import Stop, TIME, output_of, parse_time, time_text, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command, pgbackrest_version
 from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
@@ -15,6 +15,7 @@ from howdah.restore.order import RESTORE
 from howdah.restore.search import find_target
 from howdah.server.member import MEMBER, psql
 from howdah.server.private import Server, unusable_databases
+from howdah.wal import parse_lsn, timeline_of
 
 
 def postgres_time(seconds: float) -> str:
@@ -51,7 +52,7 @@ class Restore:
             self.stop_at_position(backup)
         # Before 2.59 an asynchronous archive-get can time out at a timeline switch.
         is_asynchronous = pgbackrest_version() >= [2, 59] and not RESTORE.reads_earlier()
-        is_own = int(backup["archive"]["start"][:8], 16) == self.timeline  # its history file may predate the archive
+        is_own = timeline_of(backup["archive"]["start"]) == self.timeline  # its history file may predate the archive
         # PostgreSQL numbers the new timeline after the last history file that it finds.
         reserved = ["%s/pg_wal/%08X.history" % (MEMBER.copy, number) for number in range(self.timeline + 1, RESTORE.used_timeline + 1)]
         for path in reserved:
@@ -110,7 +111,7 @@ class Restore:
         if self.target is not None:
             is_open = self.replay(backup, ["--type=time", "--target=" + postgres_time(self.target)])
         elif self.kind == "backup":
-            self.timeline = int(backup["archive"]["stop"][:8], 16)  # even if a restore has abandoned it
+            self.timeline = timeline_of(backup["archive"]["stop"])  # even if a restore has abandoned it
             is_open = self.replay(backup, ["--type=immediate"])
         else:
             is_open = self.replay(backup, [], to_position=self.kind != "latest")

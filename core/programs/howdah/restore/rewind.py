@@ -11,7 +11,7 @@ import tempfile
 from typing import Dict, List, Tuple
 
 from howdah.order import Order
-from howdah.process import Stop, output_of, parse_lsn, run, write_synced
+from howdah.process import Stop, output_of, run, write_synced
 from howdah.restore.archive import fetch_command
 from howdah.restore.files import run_watched
 from howdah.restore.order import RESTORE, select_repository
@@ -19,6 +19,7 @@ from howdah.server.layout import clear_directory, copy_directories, create_copy_
 from howdah.server.member import MEMBER, patroni_settings, program
 from howdah.server.sandbox import confined_environment, confinement
 from howdah.server.settings import major_version, session_options
+from howdah.wal import parse_history
 
 NEWEST_HISTORY = r"""SELECT convert_from(pg_read_binary_file('pg_wal/' || max(name)), 'SQL_ASCII') FROM pg_ls_dir('pg_wal', true, false) name
                      WHERE name ~ '^[0-9A-F]{8}\.history$'"""
@@ -67,7 +68,7 @@ def source_connection(scratch: str) -> str:
 
 
 def timeline_ends(history: str) -> List[Tuple[int, int]]:
-    return [(int(timeline), parse_lsn(lsn)) for timeline, lsn in re.findall(r"(?m)^(\d+)\t(\S+)\t", history)]
+    return [(fork.timeline, fork.lsn) for fork in parse_history(history)]
 
 
 def divergence_is_listed_first(source: List[Tuple[int, int]], target: List[Tuple[int, int]]) -> bool:

@@ -4,9 +4,10 @@ import os
 import re
 from typing import Iterator, List, Optional, Tuple
 
-from howdah.process import Stop, output_of, parse_lsn, run
+from howdah.process import Stop, output_of, run
 from howdah.restore.archive import Archive
 from howdah.server.member import program
+from howdah.wal import parse_lsn
 
 
 def wal_records(archive: Archive, timeline: int, segments: List[str], manager: str) -> Iterator[str]:

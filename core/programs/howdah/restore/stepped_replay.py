@@ -12,10 +12,11 @@ import sys
 import time
 from typing import Optional
 
-from howdah.process import Stop, output_of, parse_lsn, run, values_of, write_synced
+from howdah.process import Stop, output_of, run, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, fetch_command
 from howdah.server.member import MEMBER, program, psql
 from howdah.server.private import Server
+from howdah.wal import parse_lsn, timeline_of
 
 MOST_REQUESTS = 100  # for one segment within a step; the server asks again and again at a record that it cannot read
 STALLED_SECONDS = 1800  # without a replayed record or a request for WAL
@@ -27,7 +28,7 @@ class SteppedReplay:
     def __init__(self, archive: Archive, timeline: int, backup: Backup) -> None:
         """The copy has the files of the backup."""
         self.archive, self.timeline = archive, timeline
-        self.is_own = int(backup["archive"]["start"][:8], 16) == timeline  # its history file may predate the archive
+        self.is_own = timeline_of(backup["archive"]["start"]) == timeline  # its history file may predate the archive
         self.socket = archive.scratch
         self.server: Optional[Server] = None
         self.segment, self.content, self.replayed = "", b"", 0

@@ -9,7 +9,7 @@ import shutil
 import subprocess
 from typing import Dict, Iterator, List
 
-from howdah.process import TIME, output_of, parse_lsn, parse_time, run
+from howdah.process import TIME, output_of, parse_time, run
 from howdah.restore.archive import Archive, Backup, Damaged, fetch_command, pgbackrest
 from howdah.restore.files import restore_files
 from howdah.restore.order import RESTORE
@@ -19,6 +19,7 @@ from howdah.server.layout import links_of
 from howdah.server.member import MEMBER, program, psql, session
 from howdah.server.private import Server, unusable_databases
 from howdah.server.sandbox import as_root
+from howdah.wal import parse_lsn, timeline_of
 
 CLONE_NEWNET = 0x40000000
 # The data is discarded, so it need not be durable. Frequent restartpoints keep pg_wal small.
@@ -80,7 +81,7 @@ def replay(scratch: str, archive: Archive, backup: Backup, result: Run) -> None:
     gap = archive.first_gap(timeline, backup)
     last = archive.segment(timeline, archive.number(gap) - 1) if gap else archive.path(timeline)[-1]
     limit = 'case %%f in *.history) ;; *) [ ! "$(echo %%f | cut -c 9-)" \\> %s ] || exit 1 ;; esac; ' % last[8:]
-    is_own = int(backup["archive"]["start"][:8], 16) == timeline  # its history file may predate the archive
+    is_own = timeline_of(backup["archive"]["start"]) == timeline  # its history file may predate the archive
     server = Server(scratch, watched=True, restore_command=limit + fetch_command(),
                     recovery_target_timeline="current" if is_own else str(timeline), **TEST_SETTINGS)
     try:

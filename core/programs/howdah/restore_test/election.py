@@ -6,18 +6,16 @@ Below /howdah/CLUSTER/restore-test/REPOSITORY/:
   result            the last finished test, and the end of the schedule's period that it covers
 """
 
-import base64
-import http.client
 import json
 import re
-import ssl
 import subprocess
 import sys
 import threading
 import time
-import urllib.request
 from typing import Any, Dict, Optional
 
+from howdah.etcd import Etcd
+from howdah.patroni import configured_etcd
 from howdah.restore.order import RESTORE
 from howdah.restore_test.order import TEST
 from howdah.restore_test.record import Run
@@ -26,10 +24,6 @@ from howdah.server.member import patroni_file
 LEASE_SECONDS = 40
 ROLL_CALL_SECONDS = 30  # how long the others wait for a member that does not announce itself
 OUTAGE_SECONDS = 600
-
-
-def encoded(text: str) -> str:
-    return base64.b64encode(text.encode()).decode()
 
 
 def next_elapse(schedule: str) -> float:
@@ -46,27 +40,15 @@ class Election:
         self.lease = ""
         threading.Thread(target=self.keep_lease, daemon=True).start()
 
-    def call(self, path: str, **request: Any) -> Dict[str, Any]:
+    def etcd(self) -> Etcd:
         """Uses Patroni's settings, read each time because a deployment may change members and certificates during a test."""
-        etcd = patroni_file()["etcd3"]
-        context = ssl.create_default_context(cafile=etcd.get("cacert"))
-        if "cert" in etcd:
-            context.load_cert_chain(etcd["cert"], etcd["key"])
-        opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
-        errors = []
-        for host in etcd["hosts"]:
-            try:
-                with opener.open("%s://%s/v3/%s" % (etcd.get("protocol", "http"), host, path), json.dumps(request).encode(), 5) as response:
-                    return dict(json.loads(response.read().decode()))
-            except (OSError, ValueError, http.client.HTTPException) as error:
-                errors.append("%s: %s" % (host, error))
-        raise OSError("; ".join(errors))
+        return configured_etcd(patroni_file(), 5)
 
     def keep_lease(self) -> None:
         while True:
             time.sleep(LEASE_SECONDS / 8)
             try:
-                if self.lease and not self.call("lease/keepalive", ID=self.lease).get("result", {"TTL": "unknown"}).get("TTL"):
+                if self.lease and not self.etcd().renew_lease(self.lease):
                     self.lease = ""
             except OSError:
                 pass  # at worst, another member repeats the test
@@ -75,11 +57,8 @@ class Election:
         return "/howdah/%s/restore-test/%d/%s" % (RESTORE.stanza, RESTORE.repository, name)
 
     def values(self) -> Dict[str, Any]:
-        entries = self.call("kv/range", key=encoded(self.key("")), range_end=encoded(self.key("~"))).get("kvs", [])
-        return {base64.b64decode(entry["key"]).decode()[len(self.key("")):]: json.loads(base64.b64decode(entry["value"]).decode()) for entry in entries}
-
-    def entry(self, name: str, value: Any, lease: str) -> Dict[str, str]:
-        return dict(key=encoded(self.key(name)), value=encoded(json.dumps(value)), lease=lease)
+        found = self.etcd().below(self.key("").rstrip("/"))
+        return {name: json.loads(value) if isinstance(value, str) else value for name, value in found.items()}
 
     def await_turn(self, rank: int) -> Optional[Run]:
         """Returns the result if another member has run the test, or None when this member holds the lock."""
@@ -96,11 +75,10 @@ class Election:
                 ranks = sorted((value, name[len("candidate/"):]) for name, value in values.items() if name.startswith("candidate/"))
                 is_complete = len(ranks) >= TEST.members or time.monotonic() > began + ROLL_CALL_SECONDS
                 if not self.lease or (rank, me) not in ranks:
-                    self.lease = self.lease or self.call("lease/grant", TTL=LEASE_SECONDS)["ID"]
-                    self.call("kv/put", **self.entry("candidate/" + me, rank, self.lease))
+                    self.lease = self.lease or self.etcd().grant_lease(LEASE_SECONDS)
+                    self.etcd().put(self.key("candidate/" + me), json.dumps(rank), self.lease)
                 elif is_complete and ranks[0] == (rank, me) and "lock" not in values:
-                    self.call("kv/txn", compare=[dict(key=encoded(self.key("lock")), target="CREATE", create_revision=0)],
-                              success=[dict(request_put=self.entry("lock", [me, self.lease], self.lease))])
+                    self.etcd().create(self.key("lock"), json.dumps([me, self.lease]), self.lease)
                 answered = time.monotonic()
             except OSError as error:
                 print("etcd is not available: %s" % error)
@@ -109,11 +87,11 @@ class Election:
 
     def finish(self, result: Optional[Run]) -> None:
         """Publishes the result, if there is one, and releases the lock."""
-        steps = [dict(request_delete_range=dict(key=encoded(self.key(name)))) for name in ("lock", "candidate/" + TEST.host)]
+        written = {}
         if result:
             value = dict(schedule=TEST.shared_schedule, period_end=self.period_end, run=dict(result, detail=result["detail"][:400]))
-            steps.append(dict(request_put=self.entry("result", value, "0")))
+            written[self.key("result")] = json.dumps(value)
         try:
-            self.call("kv/txn", success=steps)
+            self.etcd().update([self.key("lock"), self.key("candidate/" + TEST.host)], written)
         except OSError as error:
             print("the result was not sent to the other members: %s" % error)

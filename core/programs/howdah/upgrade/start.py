@@ -3,17 +3,15 @@
 Without the pause, Patroni would start the server as a standby and then promote it. That takes longer, and empties the unlogged tables.
 """
 
-import base64
 import contextlib
-import http.client
-import json
 import os
-import ssl
 import sys
 import time
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional
 
 from howdah.order import Order
+from howdah.patroni import local_api
+from howdah.rest import Response
 from howdah.server.member import MEMBER, patroni_file
 from howdah.upgrade.common import print_report, query_values, run_in_scratch
 from howdah.upgrade.logins import keep_logins
@@ -32,32 +30,12 @@ START = StartOrder()
 ORDERS = [UPGRADE, START]
 
 
-def call_patroni(method: str, path: str, body: Optional[Dict[str, Any]] = None) -> Tuple[int, str]:
-    """The status is 0 if Patroni does not answer."""
-    api = patroni_file()["restapi"]
-    address, port = api["listen"].rsplit(":", 1)
-    host, limit = "::1" if ":" in address else "127.0.0.1", 3600 if path == "/restart" else 20
-    connection = http.client.HTTPConnection(host, int(port), limit)
-    if "certfile" in api:
-        context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-        context.check_hostname = False
-        context.load_verify_locations(api["cafile"])
-        connection = http.client.HTTPSConnection(host, int(port), timeout=limit, context=context)
-    login = base64.b64encode(("%(username)s:%(password)s" % api["authentication"]).encode()).decode()
-    try:
-        connection.request(method, path, None if body is None else json.dumps(body), {"Authorization": "Basic " + login})
-        response = connection.getresponse()
-        return response.status, response.read().decode("utf-8", "replace")
-    except (OSError, http.client.HTTPException) as error:
-        return 0, str(error)
-    finally:
-        connection.close()
+def call_patroni(method: str, path: str, body: Optional[Dict[str, Any]] = None) -> Response:
+    return local_api(patroni_file(), 3600 if path == "/restart" else 20).send(method, path, body)
 
 
 def read_patroni(path: str) -> Dict[str, Any]:
-    with contextlib.suppress(ValueError):
-        return dict(json.loads(call_patroni("GET", path)[1]))
-    return {}
+    return call_patroni("GET", path).json()
 
 
 def wait_until(condition: Callable[[], Any], failure: str) -> None:
@@ -87,14 +65,14 @@ def other_member_leads() -> bool:
 
 
 def is_primary() -> bool:
-    status, text = call_patroni("GET", "/primary")
-    return status == 200 and "location" in json.loads(text).get("xlog", {})
+    response = call_patroni("GET", "/primary")
+    return response.status == 200 and "location" in response.json().get("xlog", {})
 
 
 def start_as_primary() -> None:
     """A rollback can bring back a replica's data. Patroni could not promote that if the replication password has been rotated since."""
     if await_answer("/patroni")["state"] not in ("running", "starting"):
-        print("starting PostgreSQL: " + call_patroni("POST", "/restart", {})[1])
+        print("starting PostgreSQL: " + call_patroni("POST", "/restart", {}).text)
     wait_until(lambda: read_patroni("/patroni").get("state") == "running", "PostgreSQL does not start")
     if START.is_rollback:
         query_values("SELECT pg_promote(true, 3600) WHERE pg_is_in_recovery()")
@@ -105,7 +83,7 @@ def start_leader(_: str) -> None:
     if await_answer("/config").get("pause"):
         if UPGRADE.is_leader and (START.is_rollback or not os.path.exists(MEMBER.data + "/standby.signal")) and not other_member_leads():
             start_as_primary()
-        wait_until(lambda: call_patroni("PATCH", "/config", {"pause": None})[0] == 200, "the cluster could not be resumed")
+        wait_until(lambda: call_patroni("PATCH", "/config", {"pause": None}).status == 200, "the cluster could not be resumed")
     wait_until(lambda: is_primary() or other_member_leads(), "no member has become the leader")
     with contextlib.suppress(FileNotFoundError):
         print_report(downtime_seconds=time.time() - os.stat(START.stopped_file).st_mtime)

@@ -1,7 +1,8 @@
 """Keeps the number of a timeline from being used twice.
 
-A promotion takes the first number for which restore_command finds no history file. So each member caches the history files of later
-timelines, from the repository and from etcd. The repository can be down during a promotion, but etcd cannot.
+A promotion takes the first number for which restore_command finds no history file. So each member caches the history
+files of later timelines, from the repository and from etcd. The repository can be down during a promotion, but etcd
+cannot.
 """
 
 import os
@@ -9,23 +10,24 @@ import subprocess
 import time
 from typing import Callable, Dict
 
-from member_api import Etcd
-from member_processes import read, replace_file
-from wal_backlog import Wal, sync
+from howdah.etcd import Etcd
+from howdah.member.backlog import Wal, sync
+from howdah.member.processes import read, replace_file
+from howdah.wal import history_name, is_history, timeline_of
 
 SHARE_SECONDS = 60  # while a member stays in the cluster and on its timeline
 
 
 def histories_in(directory: str) -> Dict[str, str]:
-    return {name: "%s/%s" % (directory, name) for name in os.listdir(directory) if name.endswith(".history")}
+    return {name: "%s/%s" % (directory, name) for name in os.listdir(directory) if is_history(name)}
 
 
 def cache_later_histories(wal: Wal, fetch: Callable[[str, str], bool]) -> None:
     """`fetch` writes the named history file to a path."""
     os.makedirs(wal.histories, exist_ok=True)
-    own = int(max(histories_in(wal.directory), default="00000001")[:8], 16)
+    own = max(map(timeline_of, histories_in(wal.directory)), default=1)
     for timeline in range(own + 1, own + 1000):
-        name = "%08X.history" % timeline
+        name = history_name(timeline)
         path = "%s/%s" % (wal.histories, name)
         if not os.path.exists(path):
             part = "%s.%s" % (path, fetch.__name__)  # the two sources run in different threads
@@ -37,8 +39,8 @@ def cache_later_histories(wal: Wal, fetch: Callable[[str, str], bool]) -> None:
 
 def cache_archived_histories(wal: Wal) -> None:
     def download(name: str, path: str) -> bool:
-        return not subprocess.call(wal.pgbackrest("--no-archive-async", "--io-timeout=15", "--log-level-console=off", "--log-level-stderr=off",
-                                                  "archive-get", name, path))
+        options = ("--no-archive-async", "--io-timeout=15", "--log-level-console=off", "--log-level-stderr=off")
+        return not subprocess.call(wal.pgbackrest(*options, "archive-get", name, path))
 
     cache_later_histories(wal, download)
 
@@ -72,6 +74,6 @@ class SharedHistories:
                 break
             missing.append(name)
         for name in reversed(missing):  # an interruption leaves no gap
-            self.etcd.call("put", key=directory + name, value=read(files[name]))
+            self.etcd.put(directory + name, read(files[name]))
         cache_later_histories(wal, receive)
         self.newest, self.shared = newest, time.monotonic()

@@ -1,4 +1,6 @@
-"""SETTINGS-FILE: the member check. It runs as postgres, and writes what it finds to state.json and metrics.prom in its state directory."""
+"""SETTINGS-FILE: the member check. It runs as postgres, and writes what it finds to state.json and metrics.prom in its
+state directory.
+"""
 
 import json
 import os
@@ -7,15 +9,16 @@ import threading
 import time
 from typing import Any, Callable, Dict, List
 
-from member_api import Etcd, Settings, read_settings
-from member_divergence import DivergenceWatch
-from member_fence import Fence, fatal_fault, lowest_eligible_lsn
-from member_probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
-from member_processes import log, read, replace_file
-from member_shutdown import ShutdownWatch
-from member_site import SiteWatch
-from member_timelines import SharedHistories, cache_archived_histories
-from wal_backlog import Wal, archive_backlog, waiting_in
+from howdah.member.backlog import Wal, archive_backlog, waiting_in
+from howdah.member.divergence import DivergenceWatch
+from howdah.member.fence import Fence, fatal_fault
+from howdah.member.probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
+from howdah.member.processes import log, read, replace_file
+from howdah.member.settings import Settings, read_settings
+from howdah.member.shutdown import ShutdownWatch
+from howdah.member.timelines import SharedHistories, cache_archived_histories
+from howdah.patroni import read_cluster
+from howdah.site.watch import SiteWatch
 
 REPORT_SECONDS = 15  # that a fault must last
 
@@ -39,8 +42,12 @@ def repeat(seconds: float, task: Callable[[], None]) -> None:
 def metrics(state: Dict[str, Any]) -> str:
     first, is_fenced = state["faults"][0]["kind"] if state["faults"] else "", state["fence"].get("active", False)
     lines = ['stalled{cause="%s"} %d' % (kind, kind == first) for kind in ("disk", "server", "wal", "standby")]
-    lines += ["promotion_stalled %d" % (first == "promotion"), "primary %d" % (state["primary"] and not is_fenced), "fenced %d" % is_fenced,
-              "backlog_files %d" % state["backlog"].get("files", 0)]
+    lines += [
+        "promotion_stalled %d" % (first == "promotion"),
+        "primary %d" % (state["primary"] and not is_fenced),
+        "fenced %d" % is_fenced,
+        "backlog_files %d" % state["backlog"].get("files", 0),
+    ]
     return "".join("howdah_member_%s\n" % line for line in lines)
 
 
@@ -51,9 +58,9 @@ class MemberCheck:
         self.disks, self.server, self.activity = DiskProbe(settings), ServerProbe(settings), ActivityProbe(settings)
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
         self.fence = Fence(settings, self.state.get("fence", {}))
-        self.histories = SharedHistories(Etcd(settings))
-        self.divergence = DivergenceWatch(settings, self.activity, Etcd(settings))
-        self.site = SiteWatch(settings, self.activity)
+        self.histories = SharedHistories(settings.etcd())
+        self.divergence = DivergenceWatch(settings, self.activity, settings.etcd())
+        self.site = SiteWatch(settings, self.activity) if settings.peer else None
         self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
         self.last_unhealthy = self.last_standby = time.monotonic()
@@ -66,7 +73,7 @@ class MemberCheck:
         now, faults = time.monotonic(), self.faults()
         if faults:
             self.last_unhealthy = now
-        if self.activity.sample.get("standby"):
+        if self.activity.sample and self.activity.sample.standby:
             self.last_standby = now
         fault, obstacle = fatal_fault(faults, self.activity.flushed, now), ""
         if self.fence.is_active():
@@ -82,13 +89,15 @@ class MemberCheck:
             self.fence.publish(not faults)
 
     def note_lost_leader(self) -> None:
-        """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic failover."""
+        """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic
+        failover.
+        """
         position = 0
         try:
             if postmaster_pid(self.settings) and not self.activity.is_in_cluster():
-                keys = self.fence.etcd.below("/service/" + self.settings.cluster)
-                if keys.get("leader", self.settings.member) == self.settings.member:
-                    position = max(self.lost_leader, lowest_eligible_lsn(keys))  # with the lock, Patroni overwrites it
+                cluster = read_cluster(self.fence.etcd, self.settings.cluster)
+                if cluster.leader in ("", self.settings.member):  # with the lock, Patroni overwrites the position
+                    position = max(self.lost_leader, cluster.lowest_eligible_lsn())
         except ConnectionError:
             return
         if position != self.lost_leader:
@@ -98,9 +107,15 @@ class MemberCheck:
     def count_backlog(self) -> None:
         """A backlog outlasts the data directory, for example during a reinitialization."""
         has_data = os.path.exists(self.settings.data + "/global/pg_control")
-        directory = Wal(self.settings.cluster, self.settings.data).backlog if has_data else self.backlog.get("directory", "")
+        directory = (
+            Wal(self.settings.cluster, self.settings.data).backlog if has_data else self.backlog.get("directory", "")
+        )
         files = len(waiting_in(directory))
-        self.backlog = {"files": files, "directory": directory, "since": self.backlog.get("since", int(time.time()))} if files else {}
+        self.backlog = (
+            {"files": files, "directory": directory, "since": self.backlog.get("since", int(time.time()))}
+            if files
+            else {}
+        )
 
     def archive_backlog(self) -> None:
         if self.backlog and self.activity.is_in_cluster():
@@ -112,26 +127,28 @@ class MemberCheck:
 
     def share_histories(self) -> None:
         if os.path.exists(self.settings.data + "/global/pg_control"):
-            is_in_cluster = self.activity.is_in_cluster()
-            self.histories.run(Wal(self.settings.cluster, self.settings.data), is_in_cluster, is_in_cluster and not self.activity.sample["standby"])
+            wal = Wal(self.settings.cluster, self.settings.data)
+            self.histories.run(wal, self.activity.is_in_cluster(), self.activity.is_primary())
 
     def write_state(self) -> None:
-        now = time.monotonic()
+        now, sample, site = time.monotonic(), self.activity.sample, self.site
         state = {
             "time": int(time.time()) // 5 * 5,
             "faults": [{"kind": fault.kind, "detail": fault.detail} for fault in self.faults()],
             "unsampled_seconds": int(now - self.activity.sampled) // 10 * 10,
-            "primary": self.activity.sample.get("standby") is False,
+            "primary": bool(sample and not sample.standby),
             "fence": self.fence.last,
             "obstacle": self.fence.obstacle,
-            "consumers": sorted((self.activity.sample.get("logical") or {}).values()),
+            "consumers": sorted(sample.logical.values()) if sample else [],
             "disconnected": self.shutdown.last,
             "backlog": self.backlog,
-            "site": self.site.report,
+            "site": site.report._asdict() if site and site.report else {},
         }
         if state != self.state:
             replace_file(self.settings.state_directory + "/state.json", json.dumps(state))
-            replace_file(self.settings.state_directory + "/metrics.prom", metrics(state) + self.site.metrics())
+            replace_file(
+                self.settings.state_directory + "/metrics.prom", metrics(state) + (site.metrics() if site else "")
+            )
             self.state = state
 
 
@@ -143,7 +160,7 @@ def main() -> None:
     repeat(5, check.divergence.run)
     repeat(2, check.decide)
     repeat(1, check.write_state)
-    if check.settings.peer:
+    if check.site:
         repeat(4, check.site.run)
         repeat(1, check.site.answer_challenge)
     if check.settings.archives:

@@ -1,8 +1,8 @@
 """STANZA archive-push PATH | STANZA[:PEER] archive-get NAME PATH: PostgreSQL's archive_command and restore_command.
 
-Both call pgBackRest, but keep a repository that does not respond from holding up a promotion, a start or a shutdown. The server passes a
-relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one. With PEER, a standby site reads the archive of the
-primary site.
+Both call pgBackRest, but keep a repository that does not respond from holding up a promotion, a start or a shutdown.
+The server passes a relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one. With
+PEER, a standby site reads the archive of the primary site.
 """
 
 import errno
@@ -13,9 +13,11 @@ import signal
 import subprocess
 import sys
 import time
+from typing import List, Optional
 
-from member_processes import Process, log, processes, read, replace_file, server_is
-from wal_backlog import DIFFERENT_COPY, REQUEUED, SEGMENT, Wal, copy, keep_unarchived, requeue_received
+from howdah.member.backlog import DIFFERENT_COPY, REQUEUED, Wal, copy, keep_unarchived, requeue_received
+from howdah.member.processes import Process, log, processes, read, replace_file, server_is
+from howdah.wal import SEGMENT, has_same_position, history_name, is_history, timeline_of
 
 STALL_SECONDS = 3  # without any I/O
 SHUTDOWN_SECONDS = 30  # of archiving that does make progress
@@ -28,11 +30,13 @@ STOP_ARCHIVER = 126  # PostgreSQL retries after lower exit codes
 
 
 class Transfer:
-    """A pgBackRest command. In asynchronous mode other processes do its work, so the I/O of all of them counts as progress."""
+    """A pgBackRest command. In asynchronous mode other processes do its work, so the I/O of all of them counts as
+    progress.
+    """
 
-    def __init__(self, command: "list[str]", kind: str) -> None:
+    def __init__(self, command: List[str], kind: str) -> None:
         self.process, self.kind = subprocess.Popen(command), kind
-        self.counters: "list[list[str]]" = []
+        self.counters: List[List[str]] = []
         self.progressed = time.monotonic()
 
     def has_ended(self) -> bool:
@@ -43,7 +47,9 @@ class Transfer:
         return False
 
     def is_stalled(self) -> bool:
-        workers = [process for process in processes() if process.name == "pgbackrest" and self.kind in process.file("cmdline")]
+        workers = [
+            process for process in processes() if process.name == "pgbackrest" and self.kind in process.file("cmdline")
+        ]
         # The command itself then only polls their files.
         workers = [worker for worker in workers if self.kind + ":" in worker.file("cmdline")] or workers
         counters = [worker.file("io").split()[:4] for worker in workers]
@@ -60,7 +66,7 @@ def age(path: str) -> float:
         return float("inf")
 
 
-def get_command(wal: Wal, name: str, path: str) -> "list[str]":
+def get_command(wal: Wal, name: str, path: str) -> List[str]:
     """Before 2.59, an asynchronous archive-get can time out at a timeline switch."""
     if wal.peer:
         return ["pgbackrest", "--config=" + PEER_CONFIG, "--stanza=" + wal.peer, "archive-get", name, path]
@@ -69,7 +75,9 @@ def get_command(wal: Wal, name: str, path: str) -> "list[str]":
 
 
 def download(wal: Wal, name: str, staged: str) -> None:
-    """Runs in a process that can outlive the restore_command, so that even a very slow repository delivers the file to a later call."""
+    """Runs in a process that can outlive the restore_command, so that even a very slow repository delivers the file to
+    a later call.
+    """
     for old in os.listdir(wal.work):
         if old.startswith("get-") and age("%s/%s" % (wal.work, old)) > RESULT_SECONDS:
             os.unlink("%s/%s" % (wal.work, old))
@@ -99,12 +107,18 @@ def start_download(wal: Wal, name: str, staged: str) -> None:
 
 def is_only_in_archive(wal: Wal, name: str, position: str) -> bool:
     """A promotion without such a segment would lose its commits. `position` is from MemberCheck.note_lost_leader()."""
-    return bool(position and SEGMENT.match(name) and wal.end_of(name) <= int(position)
-                and not any(status[8:25] == name[8:] + "." for status in os.listdir(wal.status(""))))
+    return bool(
+        position
+        and SEGMENT.match(name)
+        and wal.end_of(name) <= int(position)
+        and not any(has_same_position(status, name) for status in os.listdir(wal.status("")))
+    )
 
 
-def await_download(wal: Wal, name: str, staged: str) -> "int | None":
-    """pgBackRest's exit code, or None if the repository is unavailable. One download runs at a time, and holds the lock."""
+def await_download(wal: Wal, name: str, staged: str) -> Optional[int]:
+    """pgBackRest's exit code, or None if the repository is unavailable. One download runs at a time, and holds the
+    lock.
+    """
     state, has_started = wal.work + "/state", False
     while True:
         with open(wal.work + "/lock", "a") as lock:
@@ -128,7 +142,7 @@ def await_download(wal: Wal, name: str, staged: str) -> "int | None":
         time.sleep(0.2 if is_down else 0.01)
 
 
-def record_request(wal: Wal, name: str) -> "list[str]":
+def record_request(wal: Wal, name: str) -> List[str]:
     """Returns the last two files that this recovery has requested before. The record starts with its first segment."""
     startup = Process(os.getppid())
     while startup.pid > 1 and startup.name not in ("postgres", "postmaster"):
@@ -140,26 +154,30 @@ def record_request(wal: Wal, name: str) -> "list[str]":
     return earlier
 
 
-def may_use_cache(name: str, earlier: "list[str]") -> bool:
-    """Cached history files only reserve their numbers (member_timelines.py). A standby must not follow one: the timeline may be abandoned, or its
-    WAL out of reach, and a promotion before the fork would write an invalid history.
+def may_use_cache(name: str, earlier: List[str]) -> bool:
+    """Cached history files only reserve their numbers (timelines.py). A standby must not follow one: the timeline may
+    be abandoned, or its WAL out of reach, and a promotion before the fork would write an invalid history.
 
-    PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a segment, it takes the last one as
-    its target. Later, a standby first requests that file again. A promotion does not.
+    PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a
+    segment, it takes the last one as its target. Later, a standby first requests that file again. A promotion does not.
     """
-    return name.endswith(".history") and earlier not in ([], [name, "%08X.history" % (int(name[:8], 16) + 1)])
+    return is_history(name) and earlier not in ([], [name, history_name(timeline_of(name) + 1)])
 
 
-def is_past_fork(name: str, earlier: "list[str]") -> bool:
-    """If a segment is not archived yet, PostgreSQL requests it from each earlier timeline, and would replay it beyond the fork.
+def is_past_fork(name: str, earlier: List[str]) -> bool:
+    """If a segment is not archived yet, PostgreSQL requests it from each earlier timeline, and would replay it beyond
+    the fork.
 
-    Such a segment comes from a former leader that was still running after the failover. A replica that replays it has diverged, unnoticed by Patroni.
+    Such a segment comes from a former leader that was still running after the failover. A replica that replays it has
+    diverged, unnoticed by Patroni.
     """
-    return bool(earlier and SEGMENT.match(name) and earlier[-1][8:] == name[8:] and earlier[-1] > name)
+    return bool(earlier and SEGMENT.match(name) and has_same_position(earlier[-1], name) and earlier[-1] > name)
 
 
 def get(wal: Wal, name: str, path: str) -> int:
-    """A standby tries its other sources after a failure, and then the archive again, so it still waits for WAL that only the archive has."""
+    """A standby tries its other sources after a failure, and then the archive again, so it still waits for WAL that
+    only the archive has.
+    """
     if os.path.isabs(path):  # pg_rewind does not try again
         return subprocess.call(get_command(wal, name, path))
     cached = "%s/%s" % (wal.histories, name)
@@ -172,8 +190,9 @@ def get(wal: Wal, name: str, path: str) -> int:
     earlier = record_request(wal, name)
     if is_past_fork(name, earlier):
         return NOT_FOUND
-    # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files never change.
-    if name.endswith(".history") and os.path.exists("%s/%s" % (wal.directory, name)):
+    # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files
+    # never change.
+    if is_history(name) and os.path.exists("%s/%s" % (wal.directory, name)):
         return NOT_FOUND
     is_known_missing = age(staged + ".missing") < MISSING_SECONDS
     status = NOT_FOUND if is_known_missing else await_download(wal, name, staged)
@@ -183,7 +202,7 @@ def get(wal: Wal, name: str, path: str) -> int:
         replace_file(staged + ".missing", "")
     if status != 0:  # pgBackRest also reports a file as missing if one repository lacks it and the other fails
         return 0 if may_use_cache(name, earlier) and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
-    if name.endswith(".history"):
+    if is_history(name):
         copy(staged, cached)
     try:
         os.rename(staged, path)
@@ -195,12 +214,13 @@ def get(wal: Wal, name: str, path: str) -> int:
 
 
 def provide_skipped_histories(wal: Wal, history: str) -> None:
-    """A replica requests every history file up to the leader's, including those of the timelines that the promotion has skipped.
+    """A replica requests every history file up to the leader's, including those of the timelines that the promotion has
+    skipped.
 
     requeue_received() then archives them, because a restore would take the number of a missing one.
     """
     for name in os.listdir(wal.histories) if os.path.isdir(wal.histories) else []:
-        if name.endswith(".history") and name < history and not os.path.exists("%s/%s" % (wal.directory, name)):
+        if is_history(name) and name < history and not os.path.exists("%s/%s" % (wal.directory, name)):
             copy("%s/%s" % (wal.histories, name), "%s/%s" % (wal.directory, name))
             open(wal.status(name + ".done"), "w").close()
 
@@ -208,14 +228,16 @@ def provide_skipped_histories(wal: Wal, history: str) -> None:
 def push(wal: Wal, path: str) -> int:
     name, is_offline = os.path.basename(path), os.path.isabs(path)
     try:
-        if name.endswith(".history"):
+        if is_history(name):
             provide_skipped_histories(wal, name)
             requeue_received(wal, name)
     except OSError as error:
         log("could not queue the WAL of earlier timelines: %s" % error)
 
     def is_overdue() -> bool:
-        return not is_offline and server_is("stopping", wal.data) and age(wal.data + "/postmaster.pid") > SHUTDOWN_SECONDS
+        return (
+            not is_offline and server_is("stopping", wal.data) and age(wal.data + "/postmaster.pid") > SHUTDOWN_SECONDS
+        )
 
     if is_overdue():
         return STOP_ARCHIVER

@@ -1,4 +1,6 @@
-"""The tests of the member check. Each runs in its own thread, so one that hangs neither delays another nor is started twice."""
+"""The tests of the member check. Each runs in its own thread, so one that hangs neither delays another nor is started
+twice.
+"""
 
 import errno
 import os
@@ -9,10 +11,16 @@ import tempfile
 import time
 from typing import Any, Dict, List, NamedTuple, Optional
 
-from member_api import Settings, request
-from member_processes import Process, read
+from howdah.member.processes import Process, read
+from howdah.member.settings import Settings
 
 SOCKET_DIRECTORY = "/var/run/postgresql"
+SSL_REQUEST = struct.pack("!II", 8, 80877103)  # its length and its code
+SESSION_OPTIONS = (
+    "-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
+    "-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_read_only=off "
+    r"-c default_transaction_isolation=read\ committed"
+)
 ACTIVITY_SQL = """
 SELECT json_build_object('standby', pg_is_in_recovery(),
     'flushed', CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() END,
@@ -26,8 +34,26 @@ SELECT json_build_object('standby', pg_is_in_recovery(),
     'startup_wait', min(wait_event) FILTER (WHERE backend_type = 'startup'),
     'checkpointer', min(pid) FILTER (WHERE backend_type = 'checkpointer'),
     'physical', json_agg(pid) FILTER (WHERE backend_type = 'walsender' AND datid IS NULL),
-    'logical', (SELECT json_object_agg(active_pid, slot_name) FROM pg_get_replication_slots() WHERE active AND slot_type = 'logical'))
+    'logical', (SELECT json_object_agg(active_pid, slot_name) FROM pg_get_replication_slots()
+        WHERE active AND slot_type = 'logical'))
 FROM pg_stat_get_activity(NULL)"""
+
+
+class Activity(NamedTuple):
+    """The row of ACTIVITY_SQL. NULL is the default value."""
+
+    standby: bool = False
+    flushed: str = ""
+    replayed: int = 0
+    wal_wait: str = ""
+    sync_wait: str = ""  # when the oldest statement that waits for a standby began
+    confirmed: str = ""  # by the synchronous standbys
+    synchronous: str = ""
+    streams: bool = False
+    startup_wait: str = ""
+    checkpointer: int = 0
+    physical: List[int] = []  # walsenders
+    logical: Dict[str, str] = {}  # the slot of each walsender, by PID
 
 
 class Fault(NamedTuple):
@@ -55,10 +81,13 @@ def connect(settings: Settings) -> Any:
     from patroni import psycopg  # type: ignore
 
     connection = psycopg.connect(
-        host=SOCKET_DIRECTORY, port=settings.port, user="postgres", dbname="postgres", application_name="howdah-check",
-        options="-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
-                r"-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_isolation=read\ committed "
-                "-c default_transaction_read_only=off")
+        host=SOCKET_DIRECTORY,
+        port=settings.port,
+        user="postgres",
+        dbname="postgres",
+        application_name="howdah-check",
+        options=SESSION_OPTIONS,
+    )
     connection.autocommit = True
     return connection
 
@@ -107,36 +136,38 @@ class ServerProbe:
         try:
             with socket.socket(socket.AF_UNIX) as connection:
                 connection.connect(socket_path(self.settings))
-                connection.sendall(struct.pack("!II", 8, 80877103))
+                connection.sendall(SSL_REQUEST)
                 connection.recv(1)
         except OSError:
             pass  # Patroni notices a server that is down
         self.fault = None
 
 
-def stalls(before: Dict[str, Any], now: Dict[str, Any]) -> Dict[str, str]:
+def stalls(before: Optional[Activity], now: Activity) -> Dict[str, str]:
     """The detail of each kind of wait that has made no progress between two samples."""
     found = {}
-    if now["standby"] or not before:
+    if now.standby or not before:
         return {}
-    if before["wal_wait"] and now["wal_wait"] and before["flushed"] == now["flushed"]:
-        found["wal"] = now["wal_wait"]
-    if before["sync_wait"] and now["sync_wait"] and (before["sync_wait"] == now["sync_wait"] or before["confirmed"] == now["confirmed"]):
-        found["standby"] = now["synchronous"]
+    if before.wal_wait and now.wal_wait and before.flushed == now.flushed:
+        found["wal"] = now.wal_wait
+    if before.sync_wait and now.sync_wait and (before.sync_wait == now.sync_wait or before.confirmed == now.confirmed):
+        found["standby"] = now.synchronous
     return found
 
 
 class ActivityProbe:
-    """Reads wait events and WAL positions from shared memory. It keeps its connection, so it works when all slots are taken."""
+    """Reads wait events and WAL positions from shared memory. It keeps its connection, so it works when all slots are
+    taken.
+    """
 
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
         self.connection: Any = None
-        self.sample: Dict[str, Any] = {}  # the last one, also after the connection has ended
+        self.sample: Optional[Activity] = None  # the last one, also after the connection has ended
         self.faults: List[Fault] = []
         self.sampled = self.flushed = time.monotonic()
 
-    def query(self) -> Dict[str, Any]:
+    def query(self) -> Optional[Activity]:
         from patroni import psycopg
 
         try:
@@ -144,34 +175,45 @@ class ActivityProbe:
                 self.connection = connect(self.settings)
             with self.connection.cursor() as cursor:
                 cursor.execute(ACTIVITY_SQL)
-                return dict(cursor.fetchone()[0])
+                return Activity(**{name: value for name, value in cursor.fetchone()[0].items() if value is not None})
         except psycopg.Error:
             if self.connection:
                 self.connection.close()
             self.connection = None
-            return {}
+            return None
 
     def awaits_promotion(self) -> bool:
-        status, member = request(self.settings, self.settings.patroni_url + "/leader")
-        return status == 200 and member.get("role") != "standby_leader" and not is_unconfirmed(self.settings)
+        status = self.settings.patroni().status()
+        return status.holds_lock and status.role != "standby_leader" and not is_unconfirmed(self.settings)
 
     def run(self) -> None:
-        before = self.sample if self.connection else {}
-        now = self.query() if self.connection or postmaster_pid(self.settings) else {}
+        before = self.current()
+        now = self.query() if self.connection or postmaster_pid(self.settings) else None
         if not now:
             self.faults = []
             return
         found = stalls(before, now)
-        if now["standby"] and not now["streams"] and self.awaits_promotion():
-            found["promotion"] = now["startup_wait"] or ""
-        if not now["standby"] and before.get("standby", True) and now["checkpointer"]:
-            # A checkpointer that started during recovery ignores archive_timeout until it wakes up. This signal only wakes it.
-            Process(now["checkpointer"]).signal(signal.SIGUSR1)
+        if now.standby and not now.streams and self.awaits_promotion():
+            found["promotion"] = now.startup_wait
+        if not now.standby and (not before or before.standby) and now.checkpointer:
+            # A checkpointer that started during recovery ignores archive_timeout until it wakes up. This signal only
+            # wakes it.
+            Process(now.checkpointer).signal(signal.SIGUSR1)
         since = {fault.kind: fault.since for fault in self.faults}
-        self.faults = [Fault(kind, detail, since.get(kind, self.sampled if before else time.monotonic())) for kind, detail in found.items()]
+        began = self.sampled if before else time.monotonic()
+        self.faults = [Fault(kind, detail, since.get(kind, began)) for kind, detail in found.items()]
         self.sample, self.sampled = now, time.monotonic()
-        if before and before["flushed"] != now["flushed"]:
+        if before and before.flushed != now.flushed:
             self.flushed = self.sampled
 
+    def current(self) -> Optional[Activity]:
+        """None after the connection has ended."""
+        return self.sample if self.connection else None
+
+    def is_primary(self) -> bool:
+        sample = self.current()
+        return bool(sample and not sample.standby)
+
     def is_in_cluster(self) -> bool:
-        return bool(self.connection and (self.sample.get("streams") or self.sample.get("standby") is False))
+        sample = self.current()
+        return bool(sample and (sample.streams or not sample.standby))

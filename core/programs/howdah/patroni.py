@@ -1,0 +1,179 @@
+"""Patroni's REST API, and its keys in etcd."""
+
+import calendar
+import json
+import re
+import time
+from typing import Any, Dict, List, NamedTuple, Optional
+
+from howdah.etcd import Etcd
+from howdah.rest import Json, Response, Tls, request
+
+Config = Dict[str, Any]  # the dynamic configuration; a change must keep the keys that Howdah does not know
+DEFAULT_MAXIMUM_LAG = 1 << 20
+
+
+class Status(NamedTuple):
+    """What a member reports about itself. The defaults are those of one that does not respond."""
+
+    scope: str = ""
+    state: str = ""
+    role: str = ""
+    replication_state: str = ""
+    holds_lock: bool = False
+    is_paused: bool = False
+    may_be_promoted: bool = False  # as far as its tags and its watchdog are concerned
+    server_version: int = 0
+    timeline: int = 0
+    written_lsn: Optional[int] = None  # only of a primary
+    received_lsn: int = 0
+    replayed_lsn: int = 0
+    replayed_time: float = 0  # of the last commit
+    dcs_last_seen: int = 0
+
+    def is_leader(self) -> bool:
+        return self.holds_lock and self.state == "running"
+
+    def leads_as(self, role: str) -> bool:
+        """The lock alone is not enough: a member holds it before its promotion has ended."""
+        return self.is_leader() and self.role == role
+
+
+class Member(NamedTuple):
+    """A member's key in etcd, which is up to loop_wait old."""
+
+    url: str = ""  # of its REST API, without a path
+    role: str = ""
+    timeline: int = 0
+
+
+class Cluster(NamedTuple):
+    """The keys of a cluster in etcd."""
+
+    config: Config
+    leader: str
+    members: Dict[str, Member]
+    leader_lsn: int
+    synchronous_standbys: List[str]  # in lower case
+    quorum: int
+    forks: Dict[int, int]  # the LSN at which each earlier timeline ends
+
+    def member(self, name: str) -> Member:
+        return self.members.get(name, Member())
+
+    def is_paused(self) -> bool:
+        return bool(self.config.get("pause"))
+
+    def is_synchronous(self) -> bool:
+        return str(self.config.get("synchronous_mode")).lower() in ("true", "on", "yes", "1", "quorum")
+
+    def lowest_eligible_lsn(self) -> int:
+        """What a replica needs for an automatic failover."""
+        return self.leader_lsn - int(self.config.get("maximum_lag_on_failover", DEFAULT_MAXIMUM_LAG))
+
+
+def parse_timestamp(text: str) -> float:
+    """Of "2026-05-01 14:02:11.5+02:00"; 0 for any other text."""
+    parts = re.match(r"(\d+-\d+-\d+ \d+:\d+:\d+)[.\d]*([+-])(\d\d):(\d\d)", text)
+    if not parts:
+        return 0
+    offset = int(parts.group(2) + "1") * (int(parts.group(3)) * 3600 + int(parts.group(4)) * 60)
+    return calendar.timegm(time.strptime(parts.group(1), "%Y-%m-%d %H:%M:%S")) - offset
+
+
+def parse_status(body: Json, holds_lock: bool) -> Status:
+    if not body:
+        return Status()
+    tags, wal = body.get("tags", {}), body.get("xlog", {})
+    return Status(
+        scope=body.get("patroni", {}).get("scope", ""),
+        state=body.get("state") or "",
+        role=body.get("role") or "",
+        replication_state=body.get("replication_state") or "",
+        holds_lock=holds_lock,
+        is_paused=bool(body.get("pause")),
+        may_be_promoted=not (
+            tags.get("nofailover") or tags.get("failover_priority") == 0 or body.get("watchdog_failed")
+        ),
+        server_version=body.get("server_version") or 0,
+        timeline=body.get("timeline") or 0,
+        written_lsn=wal.get("location"),
+        received_lsn=wal.get("received_location") or 0,
+        replayed_lsn=wal.get("replayed_location") or 0,
+        replayed_time=parse_timestamp(wal.get("replayed_timestamp") or ""),
+        dcs_last_seen=body.get("dcs_last_seen") or 0,
+    )
+
+
+def parse_cluster(keys: Dict[str, Any]) -> Cluster:
+    members = {
+        key.partition("/")[2]: Member(
+            value.get("api_url", "").rpartition("/")[0], value.get("role", ""), int(value.get("timeline") or 0)
+        )
+        for key, value in keys.items()
+        if key.startswith("members/") and isinstance(value, dict)
+    }
+    sync = keys.get("sync") or {}
+    return Cluster(
+        config=keys.get("config") or {},
+        leader=keys.get("leader", ""),
+        members=members,
+        leader_lsn=int((keys.get("status") or {}).get("optime", 0)),
+        synchronous_standbys=(sync.get("sync_standby") or "").lower().split(","),
+        quorum=sync.get("quorum") or 0,
+        forks={timeline: lsn for timeline, lsn, *_ in json.loads(keys.get("history") or "[]")},
+    )
+
+
+def keys_directory(cluster: str) -> str:
+    return "/service/" + cluster
+
+
+def read_cluster(etcd: Etcd, cluster: str) -> Cluster:
+    return parse_cluster(etcd.below(keys_directory(cluster)))
+
+
+def api_login(patroni_file: Json) -> str:
+    return "%(username)s:%(password)s" % patroni_file["restapi"]["authentication"]
+
+
+class Api(NamedTuple):
+    """The REST API of one member."""
+
+    url: str
+    tls: Tls
+    seconds: float = 3
+    login: str = ""  # only for changes
+
+    def send(self, method: str, path: str, body: Optional[Json] = None) -> Response:
+        return request(method, self.url + path, self.tls, self.seconds, body, self.login)
+
+    def status(self) -> Status:
+        response = self.send("GET", "/leader")  # every health check has the same body
+        return parse_status(response.json(), holds_lock=response.status == 200)
+
+    def config(self) -> Config:
+        response = self.send("GET", "/config")
+        return response.json() if response.status == 200 else {}
+
+    def wake(self) -> None:
+        """Patroni would read its configuration only after loop_wait. This patch changes nothing."""
+        self.send("PATCH", "/config", {"howdah_wake": None})
+
+
+def local_api(patroni_file: Json, seconds: float) -> Api:
+    """For a program that has only the member's patroni.yml."""
+    settings = patroni_file["restapi"]
+    address, port = settings["listen"].rsplit(":", 1)
+    url = "%s://%s:%s" % (
+        "https" if "certfile" in settings else "http",
+        "[::1]" if ":" in address else "127.0.0.1",
+        port,
+    )
+    return Api(url, Tls(settings.get("cafile", ""), checks_name=False), seconds, api_login(patroni_file))
+
+
+def configured_etcd(patroni_file: Json, seconds: float) -> Etcd:
+    settings = patroni_file["etcd3"]
+    urls = ["%s://%s" % (settings.get("protocol", "http"), host) for host in settings["hosts"]]
+    return Etcd(urls, Tls(settings.get("cacert", ""), settings.get("cert", ""), settings.get("key", "")), seconds)

@@ -1,0 +1,111 @@
+"""Reads and changes the role of this site, and queries the other one."""
+
+import copy
+import json
+import os
+import threading
+import time
+from typing import Any, Callable, Dict, NamedTuple
+
+from howdah.member.processes import log, replace_file
+from howdah.member.settings import Settings
+from howdah.patroni import Api, Cluster, Config, Status, api_login, keys_directory, read_cluster
+from howdah.rest import Tls
+from howdah.site.state import Peer, detach, generation_of, is_superseded
+
+EDIT_ATTEMPTS = 20
+
+
+class PeerAnswer(NamedTuple):
+    status: Status
+    config: Config
+
+
+class Site:
+    def __init__(self, settings: Settings) -> None:
+        if not settings.peer:
+            raise OSError("cluster %s has no other site" % settings.cluster)
+        self.settings, self.peer_settings, self.etcd = settings, settings.peer, settings.etcd()
+        self.config_key = keys_directory(settings.cluster) + "/config"
+        self.directory = "/howdah/%s/site" % settings.cluster
+        # It shows that this host has been up since the site last had a primary. A reboot removes it.
+        self.token = settings.state_directory + "/site-confirmed"
+
+    def cluster(self) -> Cluster:
+        return read_cluster(self.etcd, self.settings.cluster)
+
+    def config(self) -> Config:
+        return dict(json.loads(self.etcd.get(self.config_key) or "{}"))
+
+    def edit(self, change: Callable[[Config], Any]) -> Config:
+        """Atomic, because a change that was computed for a standby must not land on a site that has been promoted
+        since.
+        """
+        for _ in range(EDIT_ATTEMPTS):
+            before = self.etcd.get(self.config_key)
+            if not before:
+                raise ConnectionError("etcd has no configuration of cluster " + self.settings.cluster)
+            config = dict(json.loads(before))
+            change(config)
+            if config == json.loads(before) or self.etcd.replace(self.config_key, before, json.dumps(config)):
+                return config
+        raise ConnectionError("the configuration in etcd keeps changing")
+
+    def edit_if_needed(self, known: Config, change: Callable[[Config], Any]) -> None:
+        trial = copy.deepcopy(known)
+        change(trial)
+        if trial != known:
+            self.edit(change)
+            self.wake_patroni()
+
+    def wake_patroni(self, url: str = "") -> None:
+        self.settings.patroni(url, api_login(self.settings.patroni_file())).wake()
+
+    def write(self, path: str, text: str) -> None:
+        if os.path.isdir(self.settings.state_directory):  # unless the member check has not run since the boot
+            replace_file(path, text)
+
+    def confirm(self) -> None:
+        self.write(self.token, "")
+
+    def is_confirmed(self) -> bool:
+        return os.path.exists(self.token)
+
+    def ask_peer(self, seconds: float) -> Peer:
+        answers: Dict[str, PeerAnswer] = {}
+
+        def ask(name: str) -> None:
+            api = Api(self.peer_settings.members[name].url, Tls(self.peer_settings.authority))
+            status = api.status()
+            if status.scope == self.peer_settings.cluster:
+                answers[name] = PeerAnswer(status, api.config())
+
+        threads = [threading.Thread(target=ask, args=(name,), daemon=True) for name in self.peer_settings.members]
+        deadline = time.monotonic() + seconds
+        for thread in threads:
+            thread.start()
+        for thread in threads:
+            thread.join(max(0, deadline - time.monotonic()))
+        found = dict(answers)
+        # A member that is cut off from its etcd reports an old configuration.
+        newest = max(
+            found.values(),
+            key=lambda answer: (generation_of(answer.config), answer.status.is_leader(), answer.status.dcs_last_seen),
+            default=PeerAnswer(Status(), {}),
+        )
+        leader = next((name for name in sorted(found) if found[name].status.is_leader()), "")
+        return Peer({name: answer.status for name, answer in found.items()}, leader, newest.config)
+
+    def fence_if_superseded(self, config: Config, peer: Peer) -> bool:
+        def fence(current: Config) -> None:
+            if is_superseded(current, peer):
+                detach(current, "fenced")
+                log("fenced this site, because %s has been promoted" % self.peer_settings.cluster)
+
+        if not is_superseded(config, peer):
+            return False
+        if self.is_confirmed():  # first, because etcd may have no quorum
+            os.unlink(self.token)
+        self.edit(fence)
+        self.wake_patroni()
+        return True

@@ -1,0 +1,87 @@
+"""The names and the binary formats of WAL files, the control file and replication slots."""
+
+import re
+import struct
+from typing import List, NamedTuple
+
+SEGMENT = re.compile(r"[0-9A-F]{24}$")
+DEFAULT_SEGMENT_SIZE = 16 << 20
+
+# Of 64-bit fields. They are the same in every supported version of PostgreSQL.
+CONTROL_SYSTEM_OFFSET = 0  # ControlFileData.system_identifier
+CONTROL_REDO_OFFSET = 40  # ControlFileData.checkPointCopy.redo
+PAGE_ADDRESS_OFFSET = 8  # XLogPageHeaderData.xlp_pageaddr
+PAGE_SYSTEM_OFFSET = 24  # XLogLongPageHeaderData.xlp_sysid
+SLOT_RESTART_OFFSET = 96  # ReplicationSlotOnDisk.slotdata.restart_lsn
+
+
+class Fork(NamedTuple):
+    """A line of a history file: where an ancestor of its timeline ends."""
+
+    timeline: int
+    lsn: int
+    reason: str
+
+
+class SegmentHeader(NamedTuple):
+    address: int
+    system: int
+
+
+def parse_lsn(text: str) -> int:
+    high, low = text.split("/")
+    return int(high, 16) << 32 | int(low, 16)
+
+
+def parse_history(text: str) -> List[Fork]:
+    rows = re.findall(r"(?m)^(\d+)\t(\w+/\w+)\t?(.*)$", text)
+    return [Fork(int(timeline), parse_lsn(lsn), reason) for timeline, lsn, reason in rows]
+
+
+def history_name(timeline: int) -> str:
+    return "%08X.history" % timeline
+
+
+def is_history(name: str) -> bool:
+    return name.endswith(".history")
+
+
+def timeline_of(name: str) -> int:
+    """Of a segment or a history file."""
+    return int(name[:8], 16)
+
+
+def segment_number(segment: str, size: int) -> int:
+    return (int(segment[8:16], 16) << 32) // size + int(segment[16:24], 16)
+
+
+def segment_name(timeline: int, number: int, size: int) -> str:
+    return "%08X%08X%08X" % (timeline, *divmod(number, (1 << 32) // size))
+
+
+def has_same_position(segment: str, other: str) -> bool:
+    """On any timeline. The names may have a suffix."""
+    return segment[8:24] == other[8:24]
+
+
+def read_number(path: str, offset: int) -> int:
+    """Raises struct.error if the file is too short."""
+    with open(path, "rb") as file:
+        return int(struct.unpack_from("=Q", file.read(offset + 8), offset)[0])
+
+
+def read_system_identifier(data: str) -> int:
+    return read_number(data + "/global/pg_control", CONTROL_SYSTEM_OFFSET)
+
+
+def read_redo_lsn(data: str) -> int:
+    return read_number(data + "/global/pg_control", CONTROL_REDO_OFFSET)
+
+
+def read_restart_lsn(data: str, slot: str) -> int:
+    """0 if the slot retains no WAL."""
+    return read_number("%s/pg_replslot/%s/state" % (data, slot), SLOT_RESTART_OFFSET)
+
+
+def read_segment_header(path: str) -> SegmentHeader:
+    return SegmentHeader(read_number(path, PAGE_ADDRESS_OFFSET), read_number(path, PAGE_SYSTEM_OFFSET))
