@@ -35,6 +35,7 @@ max_lines=500
 max_bytes=$((1024 * 1024))
 # clang-format's opinion changes with its version; Debian 12's decides.
 format_version=14
+black_version=23
 
 rc=0
 fail() {
@@ -93,6 +94,15 @@ check_scripts() {
         fail "shellcheck has found the above"
 }
 
+# The older Python files are not formatted. As with clang-format, Debian 12's version decides.
+check_python_format() {
+    local formatted=(core/programs/load_package.py core/programs/howdah/{member,site} core/programs/howdah/{etcd,patroni,rest,wal}.py tests/unit/member_programs)
+    local options=(--line-length 120 --target-version py36 --quiet)
+    [[ $(black --version) == "black, $black_version."* ]] || return 0
+    [[ -n $fix ]] || options+=(--check --diff)
+    black "${options[@]}" "${formatted[@]}" || fail "black would change the files above; run: tests/lint.sh --quick --fix"
+}
+
 check_python() {
     printf '%s\n' "${python_files[@]}" | { grep '^core/' || true; } | xargs -r mypy --strict --no-error-summary --cache-dir=/dev/null ||
         fail "mypy has found the above"
@@ -137,6 +147,7 @@ check_files() {
 if [[ $mode != tidy ]]; then
     check_format
     check_scripts
+    check_python_format
     check_python
     check_files
     tests/lab/check-manifest || fail "correct tests/lab/manifest"

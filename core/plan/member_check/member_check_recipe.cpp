@@ -25,10 +25,9 @@ constexpr auto memberFileHeader = "# Written by Howdah.\n";
 
 ManagedFile memberLauncher(const QString &path, const char *options, const char *module)
 {
-    const QString text =
-        QStringLiteral("#!/bin/sh\n%1program='%2%3 howdah.%4'\n%5")
-            .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleFile,
-                 QLatin1String(module), hostScript("run_member_program.sh"));
+    const QString text = QStringLiteral("#!/bin/sh\n%1program='%2%3 howdah.%4'\n%5")
+                             .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleFile,
+                                  QLatin1String(module), hostScript("run_member_program.sh"));
     return {.path = path, .content = Secret(text.toUtf8()), .mode = 0755};
 }
 

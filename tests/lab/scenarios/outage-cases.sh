@@ -271,19 +271,31 @@ case_second-leader-hangs() {
     case_leader-disk-hangs
     primary=$(leader)
     freeze "$primary" "$wal_disk"
-    await 90 "the second leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "recent-fence"'
+    await 90 "the second leader does not fence itself" check_reports "$primary" 'j["is_fence_due"] and j["obstacle"] == "recent-fence"'
 }
 case_all-disks-hang() {
     forget_fences
     for member in "${members[@]}"; do freeze "$member" "$wal_disk"; done
-    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "no-candidate"'
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["is_fence_due"] and j["obstacle"] == "no-candidate"'
+}
+# The leader's storage returns last.
+case_storage-stall() {
+    forget_fences
+    for member in "${members[@]}"; do freeze "$member" "$wal_disk"; done
+    await 90 "a fence is due" check_reports "$primary" 'j["is_fence_due"]'
+    for member in "${members[@]}"; do [[ $member == "$primary" ]] || as_root "$member" fsfreeze -u "$wal_disk"; done
+    await 30 "the leader sees a healthy replica" check_reports "$primary" 'not j["obstacle"]'
+    as_root "$primary" fsfreeze -u "$wal_disk"
+    outlast 35
+    check_reports "$primary" 'not j["fence"]' || die "$primary has fenced itself"
+    leader_has_not_changed
 }
 case_hang-while-paused() {
     forget_fences
     run pause --yes
     freeze "$primary" "$wal_disk"
     undo+=("ctl resume --yes")
-    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "paused"'
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["is_fence_due"] and j["obstacle"] == "paused"'
 }
 case_leader-disk-fails() {
     forget_fences
@@ -335,7 +347,7 @@ case_hang-during-operation() {
     timeout 60 "$lab" exec "$primary" sh -c 'until pgrep -f "^tail -s 0.5 --pid" >/dev/null; do sleep 0.05; done' || die "the operation takes no lock"
     kill -STOP "$running"
     freeze "$primary" "$wal_disk"
-    await 90 "the leader does not fence itself" check_reports "$primary" 'j["obstacle"] == "operation"'
+    await 90 "the leader does not fence itself" check_reports "$primary" 'j["is_fence_due"] and j["obstacle"] == "operation"'
     kill -KILL "$running"
     await 90 "it fences itself when the operation has ended" check_reports "$primary" 'j["fence"].get("active")'
     writes_resume

@@ -1,5 +1,7 @@
 // The golden plans only name a script, so these tests cover its text.
 
+#include "core/project/availability/member_check_names.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 #include "tests/support/local_script.h"
 #include "tests/support/source_path.h"
@@ -10,6 +12,7 @@
 
 #include <QDirIterator>
 #include <QRegularExpression>
+#include <QTemporaryDir>
 
 namespace howdah::test::installed_scripts_test {
 namespace {
@@ -38,12 +41,50 @@ TEST(InstalledScripts, AChangedScriptReachesADeployedHost)
         current.insert(path, file.content->reveal());
         file.content = Secret(file.content->reveal() + "a statement of an earlier release\n");
     }
-    ASSERT_TRUE(current.values().join().contains(hostScript("wal_transfer.py").toUtf8()));
+    ASSERT_TRUE(current.values().join().contains(hostScript("howdah/member/fence.py").toUtf8()));
     EXPECT_TRUE(textOf(simulation.plan()).contains("systemctl restart member_check_prod.service"));
 
     simulation.run();
     for (const auto &[path, content] : current.asKeyValueRange())
         EXPECT_EQ(contentIn(simulation.facts["pg2"], path), content) << path.toStdString();
+}
+
+TEST(InstalledScripts, TheMemberProgramsRunFromOneFile)
+{
+    const Simulation simulation = converged(fullProject());
+    const QTemporaryDir folder;
+    QFile file(folder.filePath("programs.py"));
+    ASSERT_TRUE(file.open(QIODevice::WriteOnly));
+    file.write(contentIn(simulation.facts["pg1"], MemberCheckNames::moduleFile));
+    file.close();
+    const QString missing = folder.filePath("missing");
+    for (const QStringList &arguments :
+         {QStringList{"howdah.member.check", missing},
+          {"howdah.site.control", missing, "check"},
+          {"howdah.member.wal_transfer", "prod", "archive-push", missing + "/pg_wal/1"}}) {
+        const ScriptRun run =
+            runHere(Command::program(QStringList{"/usr/bin/python3", "-S", file.fileName()} + arguments), {});
+        EXPECT_EQ(run.status, 1);
+        EXPECT_TRUE(run.err.contains("[Errno 2]") && run.err.contains(missing.toUtf8())) << run.err.toStdString();
+    }
+}
+
+TEST(InstalledScripts, TheModulesOfAnEarlierReleaseAreRemoved)
+{
+    Simulation simulation = converged(fullProject());
+    simulation.facts["pg2"].files[MemberCheckNames::formerModuleDirectory] = directoryOf("root", "root", 0755, false);
+    simulation.run();
+    EXPECT_FALSE(simulation.facts["pg2"].files.contains(MemberCheckNames::formerModuleDirectory));
+}
+
+// Linux limits the length of one argument.
+TEST(InstalledScripts, EachProgramFitsIntoAnArgument)
+{
+    const QDir package(sourcePath("/core/programs/howdah"));
+    for (QDirIterator files(package.path(), {"*.py"}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
+        const QString module = package.relativeFilePath(files.next()).chopped(3).replace('/', '.');
+        EXPECT_LT(hostProgramArguments(qPrintable(module), {}).first().size(), 128 * 1024) << module.toStdString();
+    }
 }
 
 TEST(InstalledScripts, NoGoldenPlanRepeatsALineOfAScript)

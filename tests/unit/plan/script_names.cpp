@@ -47,6 +47,7 @@ std::vector<NamedScript> namedScripts()
             add(hostProgramArguments(qPrintable(module), {}).first(), "modules");
         }
     }
+    add(hostProgramFile({"member.wal_transfer", "site.control", "member.check"}), "member programs");
     std::ranges::sort(all, [](const NamedScript &one, const NamedScript &other) {
         return one.text.size() == other.text.size() ? one.name < other.name : one.text.size() > other.text.size();
     });

@@ -7,23 +7,21 @@ import os
 import sys
 import threading
 import time
-from typing import Any, Callable, Dict, List
+from typing import Any, Callable, Dict, Union
 
 from howdah.member.backlog import Wal, archive_backlog, waiting_in
 from howdah.member.divergence import DivergenceWatch
-from howdah.member.fence import Fence, fatal_fault
-from howdah.member.probes import ActivityProbe, DiskProbe, Fault, ServerProbe, postmaster_pid
+from howdah.member.evidence import Evidence
+from howdah.member.fence import DECIDE_PERIOD, WATCH_PERIOD, Fence
+from howdah.member.probes import ActivityProbe, postmaster_pid, probe_disks, probe_period, probe_server
 from howdah.member.processes import log, read, replace_file
 from howdah.member.settings import Settings, read_settings
 from howdah.member.shutdown import ShutdownWatch
 from howdah.member.timelines import SharedHistories, cache_archived_histories
-from howdah.patroni import read_cluster
 from howdah.site.watch import SiteWatch
 
-REPORT_SECONDS = 15  # that a fault must last
 
-
-def repeat(seconds: float, task: Callable[[], None]) -> None:
+def repeat(seconds: Union[float, Callable[[], float]], task: Callable[[], None]) -> None:
     def loop() -> None:
         reported = ""
         while True:
@@ -34,7 +32,7 @@ def repeat(seconds: float, task: Callable[[], None]) -> None:
                 if repr(error) != reported:
                     reported = repr(error)
                     log("%s failed: %s" % (task.__qualname__, reported))
-            time.sleep(seconds)
+            time.sleep(seconds() if callable(seconds) else seconds)
 
     threading.Thread(target=loop, daemon=True).start()
 
@@ -55,38 +53,21 @@ class MemberCheck:
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
         self.state: Dict[str, Any] = json.loads(read(settings.state_directory + "/state.json") or "{}")
-        self.disks, self.server, self.activity = DiskProbe(settings), ServerProbe(settings), ActivityProbe(settings)
+        self.evidence = Evidence(time.monotonic())
+        self.activity = ActivityProbe(settings, self.evidence)
         self.shutdown = ShutdownWatch(settings, self.activity, self.state.get("disconnected", {}))
-        self.fence = Fence(settings, self.state.get("fence", {}))
+        self.fence = Fence(settings, self.evidence, self.state.get("fence", {}))
         self.histories = SharedHistories(settings.etcd())
         self.divergence = DivergenceWatch(settings, self.activity, settings.etcd())
         self.site = SiteWatch(settings, self.activity) if settings.peer else None
         self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
-        self.last_unhealthy = self.last_standby = time.monotonic()
 
-    def faults(self) -> List[Fault]:
-        found = [self.disks.fault, self.server.fault, *self.activity.faults]
-        return [fault for fault in found if fault and time.monotonic() - fault.since >= REPORT_SECONDS]
+    def probe_disks(self) -> None:
+        probe_disks(self.settings, self.evidence.disk)
 
-    def decide(self) -> None:
-        now, faults = time.monotonic(), self.faults()
-        if faults:
-            self.last_unhealthy = now
-        if self.activity.sample and self.activity.sample.standby:
-            self.last_standby = now
-        fault, obstacle = fatal_fault(faults, self.activity.flushed, now), ""
-        if self.fence.is_active():
-            self.fence.release_if_recovered(now - self.last_unhealthy)
-        elif fault:
-            obstacle = self.fence.find_obstacle(fault.since - self.last_standby)
-            if not obstacle and fatal_fault(self.faults(), self.activity.flushed, time.monotonic()):
-                self.fence.fence(fault)
-            elif obstacle != self.fence.obstacle:
-                log("the %s check is failing, but this member is not fenced: %s" % (fault.kind, obstacle))
-        self.fence.obstacle = obstacle
-        if self.settings.self_fencing and self.activity.sample or self.fence.is_active():
-            self.fence.publish(not faults)
+    def probe_server(self) -> None:
+        probe_server(self.settings, self.evidence.server)
 
     def note_lost_leader(self) -> None:
         """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic
@@ -95,7 +76,7 @@ class MemberCheck:
         position = 0
         try:
             if postmaster_pid(self.settings) and not self.activity.is_in_cluster():
-                cluster = read_cluster(self.fence.etcd, self.settings.cluster)
+                cluster = self.fence.cluster()
                 if cluster.leader in ("", self.settings.member):  # with the lock, Patroni overwrites the position
                     position = max(self.lost_leader, cluster.lowest_eligible_lsn())
         except ConnectionError:
@@ -134,11 +115,12 @@ class MemberCheck:
         now, sample, site = time.monotonic(), self.activity.sample, self.site
         state = {
             "time": int(time.time()) // 5 * 5,
-            "faults": [{"kind": fault.kind, "detail": fault.detail} for fault in self.faults()],
-            "unsampled_seconds": int(now - self.activity.sampled) // 10 * 10,
+            "faults": [{"kind": fault.kind, "detail": fault.detail} for fault in self.evidence.faults(now)],
+            "unsampled_seconds": int(now - self.evidence.sampled) // 10 * 10,
             "primary": bool(sample and not sample.standby),
-            "fence": self.fence.last,
-            "obstacle": self.fence.obstacle,
+            "fence": self.fence.last._asdict() if self.fence.last else {},
+            "is_fence_due": bool(self.evidence.fatal_fault(now)),
+            "obstacle": self.fence.clearance.obstacle,
             "consumers": sorted(sample.logical.values()) if sample else [],
             "disconnected": self.shutdown.last,
             "backlog": self.backlog,
@@ -154,11 +136,13 @@ class MemberCheck:
 
 def main() -> None:
     check = MemberCheck(read_settings(sys.argv[1]))
-    for probe in (check.disks.run, check.server.run, check.activity.run):
-        repeat(5, probe)
+    for probe in (check.probe_disks, check.probe_server, check.activity.run):
+        repeat(lambda: probe_period(check.evidence, time.monotonic()), probe)
     repeat(1, check.shutdown.run)
     repeat(5, check.divergence.run)
-    repeat(2, check.decide)
+    repeat(DECIDE_PERIOD, check.fence.decide)
+    repeat(WATCH_PERIOD, check.fence.watch)
+    repeat(WATCH_PERIOD, check.fence.publish)
     repeat(1, check.write_state)
     if check.site:
         repeat(4, check.site.run)

@@ -8,118 +8,137 @@ systemd would restart it in time to renew the lock.
 import json
 import signal
 import time
-from typing import Any, Callable, Dict, List, Optional
+from typing import List, NamedTuple, Optional
 
-from howdah.member.probes import Fault, postmaster_pid
+from howdah.member.clearance import PUBLISH_SECONDS, WATCH_SECONDS, Clearance, Record, View, fault_to_fence
+from howdah.member.evidence import Evidence, Fault
+from howdah.member.probes import postmaster_pid
 from howdah.member.processes import Process, is_in_operation, log, processes
 from howdah.member.settings import Settings
-from howdah.patroni import Cluster, Status, read_cluster
+from howdah.patroni import Cluster, read_cluster
+from howdah.rest import Json
 
-FENCE_SECONDS = 40  # of a fault, if no WAL has been flushed for NO_FLUSH_SECONDS
-NO_FLUSH_SECONDS = 30
-PARTIAL_FENCE_SECONDS = 300  # of a fault while some sessions still commit
+DECIDE_PERIOD = 0.25
+WATCH_PERIOD = 2
 RELEASE_SECONDS = 30  # without a fault
-SERVED_SECONDS = 60  # that a leader must have been healthy before a second fence
-WINDOW_SECONDS = 3600
-PUBLISH_SECONDS = 60
 
 
-def fatal_fault(faults: List[Fault], flushed: float, now: float) -> Optional[Fault]:
-    limit = FENCE_SECONDS if now - flushed >= NO_FLUSH_SECONDS else PARTIAL_FENCE_SECONDS
-    return next(
-        (fault for fault in faults if fault.kind in ("disk", "server", "wal") and now - fault.since >= limit), None
-    )
+class FenceEvent(NamedTuple):
+    at: int
+    kind: str
+    detail: str
+    active: bool = False
+    patroni: List[str] = []  # the identities of the suspended processes
+    killed: List[str] = []
 
 
-def has_candidate(cluster: Cluster, checks: Dict[str, Any], status_of: Callable[[str], Status]) -> bool:
-    """Would Patroni elect a replica whose own check is healthy?"""
-    voters, found = 0, False
-    for name, member in cluster.members.items():
-        if name == cluster.leader or cluster.is_synchronous() and name.lower() not in cluster.synchronous_standbys:
-            continue
-        status, check = status_of(member.url), checks.get(name, {})
-        if status.state != "running" or status.role != "replica":
-            continue
-        voters += 1
-        found = found or bool(
-            check.get("healthy")
-            and abs(time.time() - check["time"]) < 2.5 * PUBLISH_SECONDS
-            and status.may_be_promoted
-            and status.timeline >= cluster.member(cluster.leader).timeline
-            and max(status.received_lsn, status.replayed_lsn) >= cluster.lowest_eligible_lsn()
-        )
-    return found and voters > (cluster.quorum if cluster.is_synchronous() else 0)
-
-
-def obstacle(
-    member: str, served: float, cluster: Cluster, checks: Dict[str, Any], status_of: Callable[[str], Status]
-) -> str:
-    """Why the member must not be fenced; empty if it must. It had been the primary for `served` seconds when the fault
-    began.
-    """
-    if cluster.leader != member:
-        return "not-leader"
-    if cluster.is_paused():
-        return "paused"
-    recent = [check for check in checks.values() for at in check["fences"] if time.time() - at < WINDOW_SECONDS]
-    if len(recent) > 1 or recent and (recent[0]["fenced"] or served < SERVED_SECONDS):
-        return "recent-fence"
-    return "" if has_candidate(cluster, checks, status_of) else "no-candidate"
+def parse_record(values: Json) -> Record:
+    return Record(**{name: values[name] for name in Record._fields if name in values})
 
 
 class Fence:
-    def __init__(self, settings: Settings, last: Dict[str, Any]) -> None:
-        self.settings, self.etcd, self.last = settings, settings.etcd(), last
+    """decide(), watch() and publish() each run in their own thread, so that no request delays a decision."""
+
+    def __init__(self, settings: Settings, evidence: Evidence, last: Json) -> None:
+        self.settings, self.evidence, self.etcd = settings, evidence, settings.etcd()
         self.directory = "/howdah/%s/member-check" % settings.cluster
-        self.obstacle = ""
-        self.published: Dict[str, Any] = {}
+        self.last = FenceEvent(**last) if last else None
+        self.clearance = Clearance()
+        self.published: Optional[Record] = None
+        self.was_faulty = time.monotonic()
+        self.logged_obstacle = ""
 
     def is_active(self) -> bool:
-        return bool(self.last.get("active"))
+        return bool(self.last and self.last.active)
 
-    def publish(self, healthy: bool) -> None:
-        """Tells the other members whether this one could take over, and when it was fenced. That record outlasts a
-        reboot.
-        """
-        state = {"healthy": healthy and not self.is_active(), "fenced": self.is_active()}
-        if (
-            all(self.published.get(key) == state[key] for key in state)
-            and abs(time.time() - self.published["time"]) < PUBLISH_SECONDS
-        ):
+    def cluster(self) -> Cluster:
+        return read_cluster(self.etcd, self.settings.cluster)
+
+    def decide(self) -> None:
+        now = time.monotonic()
+        if self.evidence.faults(now):
+            self.was_faulty = now
+        if self.is_active():
             return
-        known = self.published or self.etcd.below(self.directory).get(self.settings.member, {})
-        self.last = self.last or known.get("last", {})
-        fences = set(known.get("fences", [])) | ({self.last["at"]} if self.last else set())
-        record = {
-            "time": int(time.time()),
-            "fences": sorted(fences)[-2:],
-            "last": {key: self.last[key] for key in ("at", "kind", "detail") if self.last},
-            **state,
-        }
-        self.etcd.put("%s/%s" % (self.directory, self.settings.member), json.dumps(record))
-        self.published = record
-
-    def find_obstacle(self, served: float) -> str:
-        if not self.settings.self_fencing:
-            return "disabled"
-        try:
-            found = obstacle(
-                self.settings.member,
-                served,
-                read_cluster(self.etcd, self.settings.cluster),
-                self.etcd.below(self.directory),
-                lambda url: self.settings.patroni(url).status(),
+        fault = fault_to_fence(self.evidence, self.clearance, now)
+        if fault:
+            self.fence(fault)
+            log(
+                "fenced this member: the %s check has failed for %d s %s"
+                % (fault.kind, now - fault.since, fault.detail)
             )
+
+    def watch(self) -> None:
+        faults = self.evidence.fencing_faults(time.monotonic(), WATCH_SECONDS)
+        if self.last and self.last.active:
+            self.clearance = Clearance()
+            self.release_if_recovered(self.last)
+        elif not faults:
+            self.clearance = Clearance()
+        elif not self.settings.self_fencing:
+            self.clearance = Clearance("disabled")
+        else:
+            self.update_clearance(min(fault.since for fault in faults) - self.evidence.was_standby)
+
+        fault = self.evidence.fatal_fault(time.monotonic())
+        obstacle = self.clearance.obstacle if fault else ""
+        if fault and obstacle not in ("", self.logged_obstacle):
+            log("the %s check is failing, but this member is not fenced: %s" % (fault.kind, obstacle))
+        self.logged_obstacle = obstacle
+
+    def update_clearance(self, served: float) -> None:
+        """The keys are read again after the members, which can take seconds to respond."""
+        member = self.settings.member
+        try:
+            cluster = self.cluster()
+            if cluster.leader != member:
+                self.clearance = Clearance("not-leader")
+                return
+            statuses = {
+                name: self.settings.patroni(each.url).status()
+                for name, each in cluster.members.items()
+                if name != member
+            }
+            began = time.monotonic()
+            records = {name: parse_record(values) for name, values in self.etcd.below(self.directory).items()}
+            view = View(self.cluster(), records, statuses, is_in_operation(), time.time())
         except ConnectionError:
-            return "no-etcd"
-        return found or ("operation" if is_in_operation() else "")
+            self.clearance = self.clearance.without_view("no-etcd")
+            return
+        self.clearance = self.clearance.with_view(view, member, served, began, time.monotonic())
+
+    def publish(self) -> None:
+        """Tells the other members whether this one could be promoted, and when it was fenced. That outlasts a reboot."""
+        is_fenced = self.is_active()
+        if not (is_fenced or self.settings.self_fencing and (self.evidence.sample or self.published)):
+            return
+        known = self.published
+        if not known:
+            stored = self.etcd.below(self.directory).get(self.settings.member, {})
+            known = parse_record(stored)._replace(time=0)
+            if not self.last and stored.get("last"):
+                self.last = FenceEvent(**stored["last"])
+        last = self.last
+        record = Record(
+            time=int(time.time()),
+            healthy=not is_fenced and not self.evidence.faults(time.monotonic()),
+            fenced=is_fenced,
+            fences=sorted(set(known.fences + ([last.at] if last else [])))[-2:],
+        )
+        if record != known._replace(time=record.time) or abs(record.time - known.time) >= PUBLISH_SECONDS:
+            cause = {"at": last.at, "kind": last.kind, "detail": last.detail} if last else {}
+            self.etcd.put(
+                "%s/%s" % (self.directory, self.settings.member), json.dumps(dict(record._asdict(), last=cause))
+            )
+            self.published = record
 
     def of_patroni_unit(self) -> List[Process]:
         return [process for process in processes() if "/%s\n" % self.settings.patroni_unit in process.file("cgroup")]
 
     def fence(self, fault: Fault) -> None:
-        # Both are suspended first, so that they start no new process. After an adoption, the server runs outside
-        # Patroni's unit.
+        """Both are suspended first, so that they start no new process. After an adoption, the server runs outside
+        Patroni's unit.
+        """
         patroni = [
             process
             for process in self.of_patroni_unit()
@@ -137,28 +156,20 @@ class Fence:
         for process in server + self.of_patroni_unit():
             if process.identity not in spared:
                 process.signal(signal.SIGKILL)
-        self.last = {
-            "at": int(time.time()),
-            "kind": fault.kind,
-            "detail": fault.detail,
-            "active": True,
-            "patroni": spared,
-            "killed": [process.identity for process in server],
-        }
-        log(
-            "fenced this member: the %s check has failed for %d s %s"
-            % (fault.kind, time.monotonic() - fault.since, fault.detail)
-        )
+        killed = [process.identity for process in server]
+        self.last = FenceEvent(int(time.time()), fault.kind, fault.detail, True, spared, killed)
 
-    def release_if_recovered(self, healthy_seconds: float) -> None:
+    def release_if_recovered(self, last: FenceEvent) -> None:
         alive = {process.identity: process for process in processes()}
-        patroni = [alive[identity] for identity in self.last["patroni"] if identity in alive]
+        patroni = [alive[identity] for identity in last.patroni if identity in alive]
         if patroni:  # otherwise somebody has stopped or restarted it
-            if healthy_seconds < RELEASE_SECONDS or any(identity in alive for identity in self.last["killed"]):
+            if time.monotonic() - self.was_faulty < RELEASE_SECONDS or any(
+                identity in alive for identity in last.killed
+            ):
                 return
-            if read_cluster(self.etcd, self.settings.cluster).leader == self.settings.member:
+            if self.cluster().leader == self.settings.member:
                 return
         for process in patroni:
             process.signal(signal.SIGKILL)  # systemd restarts it
-        self.last = dict(self.last, active=False)
+        self.last = last._replace(active=False)
         log("this member is no longer fenced")

@@ -3,19 +3,25 @@ twice.
 """
 
 import errno
+import itertools
 import os
 import signal
 import socket
 import struct
 import tempfile
 import time
-from typing import Any, Dict, List, NamedTuple, Optional
+from typing import Any, Optional
 
+from howdah.member.evidence import Activity, Attempts, Evidence
 from howdah.member.processes import Process, read
 from howdah.member.settings import Settings
 
 SOCKET_DIRECTORY = "/var/run/postgresql"
 SSL_REQUEST = struct.pack("!II", 8, 80877103)  # its length and its code
+# The columns of /proc/net/tcp, and the state of a listening socket.
+TCP_LOCAL, TCP_STATE, TCP_QUEUES, TCP_LISTENS = 1, 3, 4, "0A"
+# A full disk is no fault: it has its own alert, and the next leader's would fill up too.
+DISK_ERRORS = (errno.EIO, errno.EROFS, errno.ESTALE, errno.EUCLEAN)
 SESSION_OPTIONS = (
     "-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
     "-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_read_only=off "
@@ -27,6 +33,8 @@ SELECT json_build_object('standby', pg_is_in_recovery(),
     'replayed', pg_last_wal_replay_lsn() - '0/0'::pg_lsn,
     'wal_wait', min(wait_event) FILTER (WHERE wait_event_type IN ('IO', 'LWLock')
         AND lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping', 'walinitwrite', 'walinitsync')),
+    'writer_waits', bool_or(wait_event_type IN ('IO', 'LWLock')) FILTER (WHERE is_writer),
+    'running_writers', json_agg(pid) FILTER (WHERE is_writer AND wait_event IS NULL),
     'sync_wait', min(query_start) FILTER (WHERE wait_event = 'SyncRep' AND wait_event_type = 'IPC'),
     'confirmed', (SELECT max(flush_lsn) FROM pg_stat_get_wal_senders() WHERE sync_state IN ('sync', 'quorum')),
     'synchronous', current_setting('synchronous_standby_names'),
@@ -36,30 +44,8 @@ SELECT json_build_object('standby', pg_is_in_recovery(),
     'physical', json_agg(pid) FILTER (WHERE backend_type = 'walsender' AND datid IS NULL),
     'logical', (SELECT json_object_agg(active_pid, slot_name) FROM pg_get_replication_slots()
         WHERE active AND slot_type = 'logical'))
-FROM pg_stat_get_activity(NULL)"""
-
-
-class Activity(NamedTuple):
-    """The row of ACTIVITY_SQL. NULL is the default value."""
-
-    standby: bool = False
-    flushed: str = ""
-    replayed: int = 0
-    wal_wait: str = ""
-    sync_wait: str = ""  # when the oldest statement that waits for a standby began
-    confirmed: str = ""  # by the synchronous standbys
-    synchronous: str = ""
-    streams: bool = False
-    startup_wait: str = ""
-    checkpointer: int = 0
-    physical: List[int] = []  # walsenders
-    logical: Dict[str, str] = {}  # the slot of each walsender, by PID
-
-
-class Fault(NamedTuple):
-    kind: str  # disk, server, wal, standby or promotion
-    detail: str
-    since: float  # monotonic
+FROM (SELECT *, backend_xid IS NOT NULL AND backend_type <> 'autovacuum worker' AS is_writer
+    FROM pg_stat_get_activity(NULL)) AS activity"""
 
 
 def socket_path(settings: Settings) -> str:
@@ -92,67 +78,57 @@ def connect(settings: Settings) -> Any:
     return connection
 
 
-class DiskProbe:
+def probe_period(evidence: Evidence, now: float) -> float:
+    return 1 if evidence.fencing_faults(now, 1) else 5
+
+
+def probe_disks(settings: Settings, attempts: Attempts) -> None:
     """Writes and syncs one block on each file system of the data directory. The file has no name."""
-
-    def __init__(self, settings: Settings) -> None:
-        self.settings = settings
-        self.fault: Optional[Fault] = None  # also while a write is in progress
-        self.failure: Optional[Fault] = None
-
-    def run(self) -> None:
-        data, devices = self.settings.data, set()
-        paths = [data, data + "/pg_wal"] if postmaster_pid(self.settings) else []
-        for path in paths:
-            self.fault = self.failure or Fault("disk", path, time.monotonic())
-            try:
-                if path == data:
-                    paths += [data + "/pg_tblspc/" + name for name in os.listdir(data + "/pg_tblspc")]
-                device = os.stat(path).st_dev
-                if device not in devices:
-                    devices.add(device)
-                    with tempfile.TemporaryFile(dir=path + "/.", prefix="pgsql_tmp", buffering=0) as file:
-                        file.write(bytes(4096))
-                        os.fdatasync(file.fileno())
-            except OSError as error:
-                # A full disk has its own alert, and the next leader's would fill up too.
-                if error.errno in (errno.EIO, errno.EROFS, errno.ESTALE, errno.EUCLEAN):
-                    self.fault = self.failure = Fault("disk", "%s (%s)" % (path, error.strerror), self.fault.since)
-                    return
-        self.fault = self.failure = None
-
-
-class ServerProbe:
-    """Sends an SSLRequest. A new server process answers it without a connection slot, a lock or a line in the log."""
-
-    def __init__(self, settings: Settings) -> None:
-        self.settings = settings
-        self.fault: Optional[Fault] = None
-
-    def run(self) -> None:
-        if not postmaster_pid(self.settings):
-            return
-        self.fault = Fault("server", "", time.monotonic())
+    data, devices = settings.data, set()
+    essential = [data, data + "/pg_wal"]
+    paths = essential[:] if postmaster_pid(settings) else []
+    for path in paths:
+        attempts.begin(path, time.monotonic())
         try:
-            with socket.socket(socket.AF_UNIX) as connection:
-                connection.connect(socket_path(self.settings))
-                connection.sendall(SSL_REQUEST)
-                connection.recv(1)
-        except OSError:
-            pass  # Patroni notices a server that is down
-        self.fault = None
+            if path == data:
+                paths += [data + "/pg_tblspc/" + name for name in os.listdir(data + "/pg_tblspc")]
+            device = os.stat(path).st_dev
+            if device not in devices:
+                devices.add(device)
+                with tempfile.TemporaryFile(dir=path + "/.", prefix="pgsql_tmp", buffering=0) as file:
+                    file.write(bytes(4096))
+                    os.fdatasync(file.fileno())
+        except OSError as error:
+            if error.errno in DISK_ERRORS:
+                attempts.fail("%s (%s)" % (path, error.strerror), path in essential, time.monotonic())
+                return
+    attempts.succeed()
 
 
-def stalls(before: Optional[Activity], now: Activity) -> Dict[str, str]:
-    """The detail of each kind of wait that has made no progress between two samples."""
-    found = {}
-    if now.standby or not before:
-        return {}
-    if before.wal_wait and now.wal_wait and before.flushed == now.flushed:
-        found["wal"] = now.wal_wait
-    if before.sync_wait and now.sync_wait and (before.sync_wait == now.sync_wait or before.confirmed == now.confirmed):
-        found["standby"] = now.synchronous
-    return found
+def probe_server(settings: Settings, attempts: Attempts) -> None:
+    """Sends an SSLRequest. A new server process answers it without a connection slot, a lock or a line in the log."""
+    if not postmaster_pid(settings):
+        return
+    attempts.begin("", time.monotonic())
+    try:
+        with socket.socket(socket.AF_UNIX) as connection:
+            connection.connect(socket_path(settings))
+            connection.sendall(SSL_REQUEST)
+            connection.recv(1)
+    except OSError:
+        pass  # Patroni notices a server that is down
+    attempts.succeed()
+
+
+def has_queued_clients(port: int) -> bool:
+    """The receive queue of a listening socket counts connections. Linux lists those sockets first."""
+    for table in filter(os.path.exists, ("/proc/net/tcp", "/proc/net/tcp6")):
+        with open(table, encoding="ascii") as file:
+            rows = (line.split() for line in itertools.islice(file, 1, None))
+            for row in itertools.takewhile(lambda row: row[TCP_STATE] == TCP_LISTENS, rows):
+                if row[TCP_LOCAL].endswith(":%04X" % port) and int(row[TCP_QUEUES].partition(":")[2], 16):
+                    return True
+    return False
 
 
 class ActivityProbe:
@@ -160,12 +136,10 @@ class ActivityProbe:
     taken.
     """
 
-    def __init__(self, settings: Settings) -> None:
-        self.settings = settings
+    def __init__(self, settings: Settings, evidence: Evidence) -> None:
+        self.settings, self.evidence = settings, evidence
         self.connection: Any = None
         self.sample: Optional[Activity] = None  # the last one, also after the connection has ended
-        self.faults: List[Fault] = []
-        self.sampled = self.flushed = time.monotonic()
 
     def query(self) -> Optional[Activity]:
         from patroni import psycopg
@@ -186,29 +160,27 @@ class ActivityProbe:
         status = self.settings.patroni().status()
         return status.holds_lock and status.role != "standby_leader" and not is_unconfirmed(self.settings)
 
+    def completed(self, sample: Activity) -> Activity:
+        """Some file operations of PostgreSQL have no wait event, but the kernel shows that the process waits."""
+        return sample._replace(
+            writer_waits=sample.writer_waits or any(Process(pid).state == "D" for pid in sample.running_writers),
+            has_queued_clients=bool(self.evidence.server.pending) and has_queued_clients(self.settings.port),
+            awaits_promotion=sample.standby and not sample.streams and self.awaits_promotion(),
+        )
+
     def run(self) -> None:
-        before = self.current()
-        now = self.query() if self.connection or postmaster_pid(self.settings) else None
-        if not now:
-            self.faults = []
-            return
-        found = stalls(before, now)
-        if now.standby and not now.streams and self.awaits_promotion():
-            found["promotion"] = now.startup_wait
-        if not now.standby and (not before or before.standby) and now.checkpointer:
+        before, began = self.current(), time.monotonic()
+        sample = self.query() if self.connection or postmaster_pid(self.settings) else None
+        self.evidence.add_sample(sample and self.completed(sample), began, time.monotonic())
+        self.sample = sample or self.sample
+        if sample and not sample.standby and (not before or before.standby) and sample.checkpointer:
             # A checkpointer that started during recovery ignores archive_timeout until it wakes up. This signal only
             # wakes it.
-            Process(now.checkpointer).signal(signal.SIGUSR1)
-        since = {fault.kind: fault.since for fault in self.faults}
-        began = self.sampled if before else time.monotonic()
-        self.faults = [Fault(kind, detail, since.get(kind, began)) for kind, detail in found.items()]
-        self.sample, self.sampled = now, time.monotonic()
-        if before and before.flushed != now.flushed:
-            self.flushed = self.sampled
+            Process(sample.checkpointer).signal(signal.SIGUSR1)
 
     def current(self) -> Optional[Activity]:
         """None after the connection has ended."""
-        return self.sample if self.connection else None
+        return self.evidence.sample
 
     def is_primary(self) -> bool:
         sample = self.current()

@@ -9,7 +9,8 @@ import signal
 import time
 from typing import Any, Dict
 
-from howdah.member.probes import Activity, ActivityProbe, postmaster_pid
+from howdah.member.evidence import Activity
+from howdah.member.probes import ActivityProbe, postmaster_pid
 from howdah.member.processes import log, processes, server_is
 from howdah.member.settings import Settings
 

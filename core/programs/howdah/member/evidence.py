@@ -1,0 +1,138 @@
+"""What the probes of the member check have observed, and whether that justifies a fence. Everything here is pure.
+
+Times are monotonic. A fault counts only for as long as it is observed: a probe that is late proves nothing.
+"""
+
+from typing import Dict, List, NamedTuple, Optional
+
+REPORT_SECONDS = 15  # that a fault must last
+FENCE_SECONDS = 40  # of a fault that has kept clients from committing for BLOCKED_SECONDS
+BLOCKED_SECONDS = 30
+PATIENT_FENCE_SECONDS = 300  # of a fault while clients commit, or none tries to
+FRESH_SECONDS = 1  # the greatest age of an observation that causes a fence
+FENCING_KINDS = ("disk", "server", "wal")
+
+
+class Activity(NamedTuple):
+    """A sample of the server: see ACTIVITY_SQL in probes.py. NULL is the default value."""
+
+    standby: bool = False
+    flushed: str = ""
+    replayed: int = 0
+    wal_wait: str = ""  # of any process
+    writer_waits: bool = False  # a client's transaction that has changed data is waiting for a disk
+    running_writers: List[int] = []  # such transactions that report no wait event
+    sync_wait: str = ""  # when the oldest statement that waits for a standby began
+    confirmed: str = ""  # by the synchronous standbys
+    synchronous: str = ""
+    streams: bool = False
+    startup_wait: str = ""
+    checkpointer: int = 0
+    physical: List[int] = []  # walsenders
+    logical: Dict[str, str] = {}  # the slot of each walsender, by PID
+    # Not from SQL:
+    has_queued_clients: bool = False  # whose TCP connections the postmaster has not accepted
+    awaits_promotion: bool = False
+
+
+class Fault(NamedTuple):
+    kind: str  # disk, server, wal, standby or promotion
+    detail: str
+    since: float
+    seen: float  # when it was last known to be present
+    prevents_commits: bool = False  # whether or not a client tries
+
+
+class Attempts:
+    """Of a probe whose operation can hang or fail."""
+
+    def __init__(self, kind: str) -> None:
+        self.kind = kind
+        self.pending: Optional[Fault] = None
+        self.failure: Optional[Fault] = None
+
+    def begin(self, detail: str, now: float) -> None:
+        self.pending = Fault(self.kind, detail, now, now)
+
+    def succeed(self) -> None:
+        self.failure = self.pending = None
+
+    def fail(self, detail: str, prevents_commits: bool, now: float) -> None:
+        first = self.failure or self.pending
+        self.failure = Fault(self.kind, detail, first.since if first else now, now, prevents_commits)
+        self.pending = None
+
+    def fault(self, now: float) -> Optional[Fault]:
+        """An earlier failure is not confirmed by an attempt that has only just begun."""
+        pending, failure = self.pending, self.failure
+        if not pending or failure and now - pending.since < REPORT_SECONDS:
+            return failure
+        return pending._replace(since=(failure or pending).since, seen=now)
+
+
+def stalls(before: Optional[Activity], now: Activity) -> Dict[str, str]:
+    """The detail of each kind of wait that has made no progress between two samples."""
+    if now.standby:
+        return {"promotion": now.startup_wait} if now.awaits_promotion else {}
+    found = {}
+    if before and before.wal_wait and now.wal_wait and before.flushed == now.flushed:
+        found["wal"] = now.wal_wait
+    if before and before.sync_wait and now.sync_wait:
+        if before.sync_wait == now.sync_wait or before.confirmed == now.confirmed:
+            found["standby"] = now.synchronous
+    return found
+
+
+class Evidence:
+    """Each probe's thread writes only its own part."""
+
+    def __init__(self, now: float) -> None:
+        self.disk, self.server = Attempts("disk"), Attempts("server")
+        self.sample: Optional[Activity] = None  # None while the server cannot be queried
+        self.stalls: List[Fault] = []
+        self.blocked: Optional[Fault] = None  # clients have waited in every sample, and no WAL was flushed
+        self.sampled = self.flushed = self.was_standby = now
+
+    def add_sample(self, sample: Optional[Activity], began: float, now: float) -> None:
+        """The query ran at some time between `began` and `now`."""
+        before, self.sample = self.sample, sample
+        if not sample:
+            self.stalls, self.blocked = [], None
+            return
+        since = {fault.kind: fault.since for fault in self.stalls}
+        first_seen = self.sampled if before else now
+        self.stalls = [
+            Fault(kind, detail, since.get(kind, first_seen), began) for kind, detail in stalls(before, sample).items()
+        ]
+
+        if before and before.flushed != sample.flushed:
+            self.flushed, self.blocked = now, None
+        server = self.server.fault(now)
+        refuses_clients = sample.has_queued_clients and server and server.since < self.sampled
+        is_blocked = not sample.standby and (sample.writer_waits or refuses_clients)
+        self.blocked = Fault("", "", self.blocked.since if self.blocked else now, began) if is_blocked else None
+        self.sampled = now
+        if sample.standby:
+            self.was_standby = now
+
+    def faults(self, now: float, seconds: float = REPORT_SECONDS) -> List[Fault]:
+        """Those that have lasted so long. A disk that hangs causes the others, so it comes first."""
+        found = [self.disk.fault(now), self.server.fault(now), *self.stalls]
+        return [fault for fault in found if fault and now - fault.since >= seconds]
+
+    def fencing_faults(self, now: float, seconds: float) -> List[Fault]:
+        return [fault for fault in self.faults(now, seconds) if fault.kind in FENCING_KINDS]
+
+    def fatal_fault(self, now: float) -> Optional[Fault]:
+        """The fault that justifies a fence. Its `seen` is that of the oldest observation that this depends on."""
+        blocked, found = self.blocked, []
+        for fault in self.fencing_faults(now, FENCE_SECONDS):
+            lasted = fault.seen - fault.since
+            if lasted >= PATIENT_FENCE_SECONDS:
+                found.append(fault)
+            elif lasted >= FENCE_SECONDS and fault.prevents_commits and fault.seen - self.flushed >= BLOCKED_SECONDS:
+                found.append(fault)
+            elif lasted >= FENCE_SECONDS and blocked and blocked.seen - blocked.since >= BLOCKED_SECONDS:
+                found.append(fault._replace(seen=min(fault.seen, blocked.seen)))
+        fresh = [fault for fault in found if now - fault.seen <= FRESH_SECONDS]
+        return next(iter(fresh + found), None)
