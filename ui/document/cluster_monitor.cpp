@@ -1,6 +1,6 @@
 #include "ui/document/cluster_monitor.h"
 
-#include "core/cluster/alerts/alert_table.h"
+#include "core/cluster/journal/failover_loss.h"
 #include "core/cluster/journal/host_history.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "ui/document/hand_over.h"
@@ -93,6 +93,7 @@ void ClusterMonitor::begin(const Project &project)
     unsettledSince_.reset();
     facts_.clear();
     alerts_.clear();
+    problems_ = {};
     hostHistory_.clear();
     historyDue_ = {};
     judged_ = false;
@@ -279,24 +280,17 @@ void ClusterMonitor::judge(qint64 when)
         if (it->error)
             failures.insert(it.key(), *it->error);
     }
-    std::vector<Alert> now =
-        alertsOf({project_, status_, facts_, failures, QDateTime::fromMSecsSinceEpoch(when, Qt::UTC), leaderSeen_},
-                 judged_ ? &alerts_ : nullptr);
-    std::swap(now, alerts_);
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(when, Qt::UTC);
+    alerts_ = alertsOf({project_, status_, facts_, failures, now, leaderSeen_}, judged_ ? &alerts_ : nullptr);
     // Before every host has answered or failed, the rest may only not have come yet.
-    if (!judged_) {
-        judged_ = hasHeardAll();
+    judged_ = judged_ || hasHeardAll();
+    if (!judged_)
         return;
-    }
-    for (const Alert &alert : alerts_) {
-        const bool known = std::any_of(now.begin(), now.end(), [&](const Alert &old) {
-            return isSame(alert, old) && old.level == AlertLevel::Problem && !isMuted(old);
-        });
-        if (alert.level != AlertLevel::Problem || isMuted(alert) || known)
-            continue;
-        log_.add({JournalEntry::Kind::Raised, alert.since, {}, alert.host, alert.what, {}});
+    const ProblemLog::Changes changes = problems_.update(alerts_, facts_, now);
+    for (const JournalEntry &entry : changes.entries)
+        log_.add(entry);
+    for (const Alert &alert : changes.confirmed)
         Q_EMIT alertRaised(alert);
-    }
 }
 
 std::vector<ClusterEvent> ClusterMonitor::events(const QDateTime &since, const QDateTime &now) const
@@ -316,6 +310,7 @@ std::vector<ClusterEvent> ClusterMonitor::events(const QDateTime &since, const Q
         if (member.name == status_.leader)
             sources.timeline = member.timeline;
     }
+    sources.losses = lossEvents(sources.history, project_.cluster, facts_);
     return eventsOf(sources, since);
 }
 

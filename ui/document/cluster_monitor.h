@@ -1,7 +1,7 @@
 #pragma once
 
-#include "core/cluster/alerts/alerts.h"
 #include "core/cluster/journal/events.h"
+#include "core/cluster/journal/problem_log.h"
 #include "core/run/survey/watch.h"
 #include "ui/document/cluster_log.h"
 
@@ -79,7 +79,7 @@ public:
 
 Q_SIGNALS:
     void changed();
-    void alertRaised(const howdah::Alert &alert); ///< a problem that was not there at the last look
+    void alertRaised(const howdah::Alert &alert); ///< a new problem, once it is confirmed
 
 private:
     void begin(const Project &project);
@@ -102,6 +102,7 @@ private:
     ClusterFacts facts_;
     ClusterStatus status_;
     std::vector<Alert> alerts_;
+    ProblemLog problems_;
     ClusterLog log_;
     std::vector<JournalEntry> hostHistory_;
     QDeadlineTimer historyDue_;

@@ -48,6 +48,7 @@ constexpr KnownTask knownTasks[] = {
     {"site add", QT_TRANSLATE_NOOP("howdah::ui::Task", "Add standby site")},
     {"site promote", QT_TRANSLATE_NOOP("howdah::ui::Task", "Promote this site")},
     {"site rejoin", QT_TRANSLATE_NOOP("howdah::ui::Task", "Rebuild the standby site")},
+    {"site withdraw", QT_TRANSLATE_NOOP("howdah::ui::Task", "Withdraw the promotion")},
     {"site release", QT_TRANSLATE_NOOP("howdah::ui::Task", "Release this site")},
     {"site switch", QT_TRANSLATE_NOOP("howdah::ui::Task", "Switch sites")},
     {"start", QT_TRANSLATE_NOOP("howdah::ui::Task", "Start service")},
@@ -72,7 +73,7 @@ std::vector<Mention> mentionsIn(const QString &text)
     static const QRegularExpression command(QStringLiteral(
         R"(howdahctl (?:(?<command>activity|failover|logs|reinit|release-slots|remove|restart|rotate|start|stop))"
         R"( PROJECT (?:--typed )?(?!--|HOST|MEMBER)(?<subject>[\w/-]+(?:\.[\w/-]+)*)(?: patroni)?|(?<other>[a-z][a-z-]+)))"
-        R"((?<options>(?: (?:PROJECT(?: (?:start|cutover|abort|add|switch|promote|release|rejoin)\b)?|HOST|MEMBER|--(?:candidate|type|role|repo|of|to|timeline|terminate|ca|request|peer) [\w-]+(?:\.[\w-]+)*|--[a-z-]+))*))"));
+        R"((?<options>(?: (?:PROJECT(?: (?:start|cutover|abort|add|switch|promote|release|rejoin|withdraw)\b)?|HOST|MEMBER|--(?:candidate|type|role|repo|of|to|timeline|terminate|ca|request|peer) [\w-]+(?:\.[\w-]+)*|--[a-z-]+))*))"));
     std::vector<Mention> mentions;
     for (QRegularExpressionMatchIterator it = command.globalMatch(text); it.hasNext();) {
         const QRegularExpressionMatch match = it.next();

@@ -1,16 +1,15 @@
 #include "app/howdahctl/commands/operate.h"
 
 #include "app/howdahctl/commands/asked_cluster.h"
+#include "app/howdahctl/output/history_text.h"
 #include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
 
 #include "core/base/line_splitter.h"
-#include "core/cluster/journal/events.h"
 #include "core/cluster/journal/journal_line.h"
 #include "core/cluster/operation/operation_parts.h"
-#include "core/facts/postgres/lsn.h"
 #include "core/project/services.h"
 #include "core/workflow/backup/backup_workflow.h"
 #include "core/workflow/operation/operation_workflow.h"
@@ -18,6 +17,8 @@
 #include <QFileInfo>
 #include <QJsonArray>
 #include <QJsonDocument>
+
+#include <algorithm>
 
 namespace howdah::ctl {
 
@@ -118,7 +119,7 @@ int showConfig(const CommonOptions &common)
     return Success;
 }
 
-int showHistory(const CommonOptions &common)
+int showHistory(const CommonOptions &common, bool listsLosses)
 {
     Result<Asked> asked = askCluster(common);
     if (!asked)
@@ -126,17 +127,15 @@ int showHistory(const CommonOptions &common)
     Result<QJsonDocument> history = askLeader(*asked, QStringLiteral("/history"));
     if (!history)
         return report(history.error());
-    if (common.json) {
+    const QString &cluster = asked->session.project().cluster;
+    if (!common.json)
+        std::ranges::for_each(historyLines(history->array(), cluster, asked->found.facts, listsLosses),
+                              [](const QString &line) { print(line); });
+    else if (listsLosses)
+        print(QString::fromUtf8(
+            QJsonDocument(lossesJson(history->array(), cluster, asked->found.facts)).toJson(QJsonDocument::Compact)));
+    else
         print(QString::fromUtf8(history->toJson(QJsonDocument::Compact)));
-        return Success;
-    }
-    for (const TimelineEnd &end : timelineEnds(history->array())) {
-        print(QStringLiteral("timeline %1 ended at LSN %2: %3  %4  %5")
-                  .arg(end.timeline)
-                  .arg(lsnText(static_cast<quint64>(end.position)), end.reason, end.when.toString(Qt::ISODate),
-                       end.newLeader.isEmpty() ? QString() : QStringLiteral("new leader: %1").arg(end.newLeader))
-                  .trimmed());
-    }
     return Success;
 }
 

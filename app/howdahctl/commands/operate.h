@@ -13,7 +13,7 @@ int operate(const CommonOptions &common, const Operation &operation);
 /// Shows Patroni's dynamic configuration.
 int showConfig(const CommonOptions &common);
 /// Timelines and their reasons, as Patroni keeps them.
-int showHistory(const CommonOptions &common);
+int showHistory(const CommonOptions &common, bool listsLosses);
 /// Starts a backup on the leader and waits for its end. `type` is full or diff.
 int makeBackup(const CommonOptions &common, const QString &type, int repository);
 /// The last lines of a service's journal on one host, and with `follow` those to come. `source` is patroni, postgresql, etcd or haproxy.

@@ -181,6 +181,8 @@ void OperationCommands::addCluster()
     pause->callback([this] { run(Pause{}); });
     CLI::App *resume = add("resume", "Leave maintenance mode: resume automatic failover");
     agreeing(resume);
+    arguments_.text(resume, "--confirm", common_.confirm,
+                    "Cluster name, to discard the commits of a second writable member", clusterKind);
     resume->callback([this] { run(Resume{}); });
 
     CLI::App *release =
@@ -250,8 +252,9 @@ void OperationCommands::addRecords()
     logs->callback([this] { code_ = showLogs(common_, given_.member, given_.source, given_.lines, given_.follow); });
 
     CLI::App *history =
-        add("history", "Show the timeline history: when and why each timeline ended, and the new leader");
-    history->callback([this] { code_ = showHistory(common_); });
+        add("history", "Show the timeline history: when and why each timeline ended, and what was lost");
+    history->add_flag("--losses", given_.listsLosses, "List the transactions that each failover has lost");
+    history->callback([this] { code_ = showHistory(common_, given_.listsLosses); });
 }
 
 } // namespace howdah::ctl

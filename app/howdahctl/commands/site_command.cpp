@@ -158,7 +158,7 @@ SiteCommand::SiteCommand(CLI::App &app, Arguments &arguments, CommonOptions &com
     CLI::App *site = app.add_subcommand("site", "Add a standby site, switch to it, or promote it after a disaster");
     arguments.commonWithOutput(site, common);
     arguments.text(site, "action", action_, "What to do")
-        ->check(CLI::IsMember({"add", "switch", "promote", "release", "rejoin"}))
+        ->check(CLI::IsMember({"add", "switch", "promote", "release", "rejoin", "withdraw"}))
         ->required();
     addPeerOptions(site, arguments, peer_);
     arguments.text(site, "--to", to_, "switch: the cluster that is to be the primary site", clusterKind);
@@ -169,6 +169,7 @@ SiteCommand::SiteCommand(CLI::App &app, Arguments &arguments, CommonOptions &com
     site->footer("add      Makes a new project the standby site of --peer. Changes only the files of both.\n"
                  "switch   Exchanges the roles without losing a transaction. Repeat it after an interruption.\n"
                  "promote  Makes this standby the primary site after a disaster. Needs no --peer.\n"
+                 "withdraw Takes back a promotion while the link is down: stops this site, and keeps its data.\n"
                  "release  Lets this primary site accept writes after a cold start without the other site.\n"
                  "rejoin   Rebuilds this site as the standby of --peer, and deploys both.");
     site->callback([this, &code] { code = run(); });
@@ -242,6 +243,8 @@ int SiteCommand::run() const
         workflow = std::make_unique<SiteSwitchWorkflow>(*peer, to_);
     } else if (action_ == u"promote") {
         workflow = std::make_unique<SitePromoteWorkflow>();
+    } else if (action_ == u"withdraw") {
+        workflow = std::make_unique<SiteWithdrawWorkflow>();
     } else {
         workflow = std::make_unique<SiteReleaseWorkflow>();
     }

@@ -85,22 +85,25 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
 
 void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
-    // One that hangs still holds its port.
-    const bool hangs = hostIn(sight.input.facts, member.name).isListening(sight.input.project.patroni.restPort);
+    const ClusterStatus &status = sight.input.status;
+    const HostFacts &facts = hostIn(sight.input.facts, member.name);
+    QString cause = AlertText::tr("Patroni on this member has not demoted PostgreSQL yet");
+    if (!facts.patroni) // one that hangs still holds its port
+        cause = facts.isListening(sight.input.project.patroni.restPort)
+                    ? AlertText::tr("Patroni on this member is hung and has not demoted PostgreSQL")
+                    : AlertText::tr("Patroni on this member is not running and has not demoted PostgreSQL");
+    else if (status.paused)
+        cause = AlertText::tr("Patroni does not demote a primary while the cluster is paused");
     found.push_back(
         alertOn(member.name, AlertKind::SecondWriter, AlertLevel::Problem,
-                AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
-                    .arg(member.name, sight.input.status.leader),
-                hangs ? AlertText::tr("Patroni on this member is hung and has not demoted PostgreSQL; writes to it "
-                                      "will be lost when it rejoins as a replica")
-                      : AlertText::tr("Patroni on this member is not running and has not demoted PostgreSQL; writes to "
-                                      "it will be lost when it rejoins as a replica"),
-                hangs ? AlertText::tr("Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not "
-                                      "changed; save any rows that exist only there before you start it again.")
-                            .arg(member.name)
-                      : AlertText::tr("Block client access to the member and save the data written to it. Then run "
-                                      "howdahctl start PROJECT %1 patroni to make it a replica.")
-                            .arg(member.name)));
+                status.leader.isEmpty()
+                    ? AlertText::tr("Split-brain: %1 is accepting writes, and so is another member.").arg(member.name)
+                    : AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
+                          .arg(member.name, status.leader),
+                cause,
+                AlertText::tr("Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not "
+                              "changed; save any rows that exist only there before you start it again.")
+                    .arg(member.name)));
 }
 
 void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -156,7 +159,8 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         addSecondWriter(sight, member, found);
         return;
     }
-    if (memberReport(sight.input.project.cluster, facts).isFenced)
+    if (const MemberReport report = memberReport(sight.input.project.cluster, facts);
+        report.isFenced || report.failedDisk() != nullptr)
         return; // addMemberReports() has the cause
     if (const std::optional<Alert> unmounted = unmountedMember(sight.input, member.name)) {
         found.push_back(*unmounted);
@@ -227,7 +231,7 @@ void addTimelines(const AlertSight &sight, std::vector<Alert> &found)
     if (leader == status.members.end() || leader->timeline == 0)
         return;
     for (const MemberStatus &member : status.members) {
-        if (member.timeline != 0 && member.timeline != leader->timeline)
+        if (member.timeline != 0 && member.timeline != leader->timeline && !member.takesWrites)
             found.push_back(
                 alertOn(member.name, AlertKind::Timeline, AlertLevel::Warning,
                         AlertText::tr("%1 is on timeline %2, but the leader is on timeline %3.")

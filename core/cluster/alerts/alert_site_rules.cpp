@@ -70,6 +70,11 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
             return alert.kind == AlertKind::NoLeader || alert.kind == AlertKind::Paused
                    || alert.kind == AlertKind::MemberState;
         });
+    if (site.detached == u"withdrawn") // its members are stopped on purpose
+        std::erase_if(found, [](const Alert &alert) {
+            return alert.kind == AlertKind::NoLeader || alert.kind == AlertKind::MemberMissing
+                   || alert.kind == AlertKind::NotAtBoot;
+        });
     if (holds("disconnected") || holds("detached"))
         std::erase_if(found, [&](const Alert &alert) {
             return site.role == SiteRole::Standby && alert.kind == AlertKind::MemberState

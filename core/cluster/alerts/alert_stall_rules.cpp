@@ -64,6 +64,17 @@ Alert stallAlert(const AlertInput &input, const QString &member, const MemberRep
                      : stalledLeaderAdvice(input.project, member, report.obstacle));
 }
 
+Alert failedDiskAlert(const QString &member, const MemberFault &disk)
+{
+    return alertOn(
+        member, AlertKind::DiskFailed, AlertLevel::Problem,
+        AlertText::tr("The disk of %1 on %2 has failed.").arg(disk.detail, member), disk.error,
+        AlertText::tr(
+            "Stop the member with howdahctl stop PROJECT %1 patroni, and read the kernel log. Unmount %2 and "
+            "repair it, then run howdahctl start PROJECT %1 patroni. If the disk is lost, replace it and deploy.")
+            .arg(member, disk.detail));
+}
+
 Alert fenceAlert(const QString &member, const MemberFault &fence, bool isActive)
 {
     Alert alert =
@@ -107,7 +118,9 @@ void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
         addCheckState(input, member, report, found);
         if (report.fence && (report.isFenced || report.fence->since.secsTo(input.now) < rememberedSeconds))
             found.push_back(fenceAlert(member.name, *report.fence, report.isFenced));
-        if (!report.faults.empty() && !report.isFenced)
+        if (const MemberFault *disk = report.failedDisk())
+            found.push_back(failedDiskAlert(member.name, *disk));
+        else if (!report.faults.empty() && !report.isFenced)
             found.push_back(stallAlert(input, member.name, report));
         if (report.backlogFiles > 0)
             found.push_back(

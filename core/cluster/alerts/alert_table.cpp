@@ -101,6 +101,8 @@ const std::vector<AlertDefinition> &alertDefinitions()
         {AlertKind::KeepalivedDown, "keepalived-down", Logs, InAllOperations},
         {AlertKind::CommitsStalled, "commits-stalled", Logs},
         {AlertKind::MemberStalled, "member-stalled", Logs},
+        {AlertKind::DiskFailed, "disk-failed", Logs, Never,
+         "`member-stalled` or `commits-stalled` fires with the cause `disk`."},
         {AlertKind::PromotionStalled, "promotion-stalled", Logs, InAllOperations},
         {AlertKind::MemberFenced, "member-fenced", Logs},
         {AlertKind::MemberCheck, "member-check", None, Never, "If the check has stopped, `metrics-missing` fires."},

@@ -93,6 +93,7 @@ enum class AlertKind {
     KeepalivedDown,
     CommitsStalled,
     MemberStalled,
+    DiskFailed,
     PromotionStalled,
     MemberFenced,
     MemberCheck,

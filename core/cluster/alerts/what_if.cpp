@@ -42,7 +42,7 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
         verdict.reason = Words::tr("its state is \"%1\"").arg(member.state);
         return verdict;
     }
-    if (member.ahead) {
+    if (member.ahead || member.takesWrites) {
         verdict.lossBytes.reset();
         verdict.reason = Words::tr("it has diverged and lacks the leader’s later commits");
         return verdict;

@@ -1,6 +1,7 @@
 #include "core/cluster/journal/events.h"
 
 #include "core/base/amount.h"
+#include "core/cluster/journal/problem_log.h"
 
 #include <QCoreApplication>
 
@@ -57,6 +58,9 @@ void addBackups(const EventSources &sources, std::vector<ClusterEvent> &events)
 void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
 {
     for (const JournalEntry &entry : sources.journal) {
+        const auto isItsEnd = [&](const JournalEntry &other) { return resolves(other, entry); };
+        if (entry.kind == JournalEntry::Kind::Raised && std::ranges::any_of(sources.journal, isItsEnd))
+            continue;
         const bool watched = entry.kind == JournalEntry::Kind::Watched;
         ClusterEvent event{
             watched ? EventLane::Watched : EventLane::Members, entry.from, entry.to, entry.what, entry.outcome,
@@ -106,7 +110,7 @@ std::vector<TimelineEnd> timelineEnds(const QJsonArray &history)
 
 std::vector<ClusterEvent> eventsOf(const EventSources &sources, const QDateTime &since)
 {
-    std::vector<ClusterEvent> events;
+    std::vector<ClusterEvent> events = sources.losses;
     addTerms(sources, events);
     addBackups(sources, events);
     addJournal(sources, events);

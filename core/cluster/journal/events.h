@@ -34,7 +34,8 @@ struct EventSources {
     std::vector<JournalEntry> journal;
     QString leader; ///< who leads now; "" = nobody
     int timeline = 0;
-    QDateTime now; ///< UTC
+    QDateTime now;                      ///< UTC
+    std::vector<ClusterEvent> losses{}; ///< see lossEvents()
 };
 
 /// Everything since then, by time. Pure.

@@ -2,6 +2,7 @@
 
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/writers.h"
 #include "core/project/availability/withheld_slots.h"
 
 namespace howdah {
@@ -73,7 +74,8 @@ bool isSettled(const Operation &operation, const ClusterStatus &before, const Cl
             // A paused cluster's PostgreSQL goes on without its Patroni, and is told of as running.
             [&](const ServiceOrder &one) {
                 return isServing(one, now) == one.start
-                       || (!one.start && one.service == ServiceId::Patroni && now.paused);
+                       || (!one.start && one.service == ServiceId::Patroni && now.paused
+                           && !secondWriters(now).contains(one.host));
             },
         },
         operation);

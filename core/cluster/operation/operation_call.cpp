@@ -3,6 +3,8 @@
 #include "core/cluster/operation/copy_beside.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/operation/stop_member.h"
+#include "core/cluster/status/writers.h"
 #include "core/project/availability/withheld_slots.h"
 #include "core/project/services.h"
 #include "core/tools/host_script.h"
@@ -20,6 +22,8 @@ QString memberForFailover(const ClusterStatus &status, const QString &candidate)
 
 Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
+    if (!order.start && order.service == ServiceId::Patroni && secondWriters(status).contains(order.host))
+        return stopMemberCommand(status.patroniUnit, status.postgresPort);
     QStringList units = order.service == ServiceId::Patroni ? QStringList{status.patroniUnit} : QStringList();
     for (const ServiceStatus &service : status.services) {
         if (service.id == order.service && service.host == order.host)

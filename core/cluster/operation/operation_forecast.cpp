@@ -10,6 +10,7 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/cluster/operation/restart_order.h"
+#include "core/cluster/status/writers.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/availability/pooler.h"
 
@@ -169,6 +170,21 @@ void addAbsent(OperationForecast &f, const QString &candidate, const ClusterStat
                    .arg(absent.join(QStringLiteral(", "))));
 }
 
+void addOldLeader(OperationForecast &f, const ClusterStatus &status)
+{
+    for (const MemberStatus &member : status.members) {
+        if (member.isWritable && (status.paused || !member.patroniAnswers))
+            f.warn(Words::tr("%1 still accepts writes, and Patroni will not demote it. Stop PostgreSQL there first.")
+                       .arg(member.name));
+    }
+    if (status.paused)
+        f.warn(Words::tr("The cluster is paused, so the old leader does not demote itself. If it is still running, it "
+                         "accepts writes until you stop it, and they are discarded when you resume."));
+    else
+        f.effects << Words::tr("If the old leader is still running, shut it down first to prevent split-brain.")
+                  << Words::tr("The old leader is rewound or reinitialized when it rejoins.");
+}
+
 OperationForecast forecastOf(const Failover &operation, const Project &project, const ClusterStatus &status)
 {
     OperationForecast f;
@@ -197,9 +213,8 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
     }
     f.effects << Words::tr("%1 is promoted even if it is behind (%2). Commits that it has not received from the old "
                            "leader are lost.")
-                     .arg(candidate->name, lagText(*candidate))
-              << Words::tr("If the old leader is still running, shut it down first to prevent split-brain.")
-              << Words::tr("The old leader is rewound or reinitialized when it rejoins.");
+                     .arg(candidate->name, lagText(*candidate));
+    addOldLeader(f, status);
     f.downtime = Words::tr("Writes resume a few seconds after you confirm");
     addAbsent(f, candidate->name, status);
     f.warn(logicalEffectsOfFailover(status.logical));
@@ -406,6 +421,20 @@ OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatu
             "Patroni resumes managing the cluster: it starts stopped members and elects a leader if there is none.")}};
     if (!status.paused)
         f.refused = refusal("nothing-to-do", Words::tr("cluster %1 is not paused").arg(status.cluster), {});
+    for (const QString &writer : secondWriters(status)) {
+        f.danger = 3;
+        f.peril.name = status.cluster;
+        f.peril.losses.push_back({Words::tr("the transactions that only %1 has").arg(writer), {}});
+        f.warn(Words::tr("%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep its "
+                         "data, stop it first: howdahctl stop PROJECT %1 patroni.")
+                   .arg(writer));
+    }
+    for (const MemberStatus &member : status.members) {
+        if (status.unreachable.contains(member.name) || !member.inProject)
+            f.warn(Words::tr("%1 cannot be checked. If it is running as a primary, the commits that only it has are "
+                             "discarded when it rejoins.")
+                       .arg(member.name));
+    }
     return f;
 }
 

@@ -2,6 +2,7 @@
 #include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/writers.h"
 #include "core/project/services.h"
 
 namespace howdah {
@@ -24,6 +25,13 @@ const BalancerStatus *balancerOn(const ClusterStatus &status, const QString &hos
 
 void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus &status)
 {
+    if (secondWriters(status).contains(host)) {
+        f.effects << Words::tr("PostgreSQL on %1 is shut down, so it accepts no more writes. Its data is not changed.")
+                         .arg(host);
+        f.warn(Words::tr("When it rejoins as a replica, the commits that only %1 has are discarded.").arg(host));
+        f.downtime = Words::tr("The clients of %1 are disconnected").arg(host);
+        return;
+    }
     if (status.paused) {
         f.danger = 2;
         f.warn(Words::tr("The cluster is paused, so only Patroni stops. PostgreSQL on %1 keeps running unmanaged.")
@@ -172,6 +180,9 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
     // What hangs or cannot start is stopped all the same.
     if (order.start) {
         f.effects << startEffects(order.service);
+        if (order.service == ServiceId::Patroni && secondWriters(status).contains(order.host))
+            f.warn(
+                Words::tr("When it rejoins as a replica, the commits that only %1 has are discarded.").arg(order.host));
         return f;
     }
     switch (order.service) {

@@ -31,6 +31,7 @@ std::pair<QString, OperationReach> titleAndReach(const QString &kind, const QStr
         {QStringLiteral("restore"), {OperationWords::tr("Point-in-time recovery"), Data}},
         {QStringLiteral("site-switch"), {OperationWords::tr("Switch of the primary site"), Data}},
         {QStringLiteral("site-promote"), {OperationWords::tr("Promotion of the site"), Members}},
+        {QStringLiteral("site-withdraw"), {OperationWords::tr("Withdrawal of the promotion"), Members}},
         {QStringLiteral("site-release"), {OperationWords::tr("Release of the site"), Members}},
         {QStringLiteral("site-rejoin"), {OperationWords::tr("Rebuild of the standby site"), Data}},
         {QStringLiteral("switchover"), {OperationWords::tr("Switchover"), Members}},

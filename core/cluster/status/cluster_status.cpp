@@ -4,6 +4,7 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/member_report.h"
 #include "core/cluster/status/restore_tests.h"
+#include "core/cluster/status/writers.h"
 #include "core/facts/live/repository_access.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/availability/patroni_keys.h"
@@ -185,15 +186,6 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
         if (own == leader && own->member && (own->member->complete || !own->member->unloggedTables.isEmpty()))
             member.unloggedTables = own->member->unloggedTables;
     }
-}
-
-/// Does it take writes although another leads? A Patroni that answers ends that by itself; one that is frozen or gone leaves its PostgreSQL
-/// as it was.
-bool writesBeside(const QString &leader, const MemberStatus &member, const ClusterFacts &facts)
-{
-    const HostFacts &own = hostIn(facts, member.name);
-    return !leader.isEmpty() && member.name != leader && saysLeader(hostIn(facts, leader)) && !own.patroni && own.live
-           && !own.live->inRecovery;
 }
 
 QStringList ownSlots(const HostFacts &facts, const QJsonObject &permanent)
@@ -431,6 +423,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     ClusterStatus status;
     status.cluster = project.cluster;
     status.patroniUnit = project.patroniUnit();
+    status.postgresPort = project.postgres.port;
     status.services = serviceStatuses(project, facts);
     status.patroni = project.patroni;
     QJsonObject permanentSlots;
@@ -473,14 +466,14 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
     addReplication(status, facts);
+    addWriters(status, facts);
     addComparison(status, facts);
     status.logical = logicalReplication(project, status.leader, facts);
     for (MemberStatus &member : status.members) {
         member.ownSlots = ownSlots(hostIn(facts, member.name), permanentSlots);
-        member.takesWrites = writesBeside(status.leader, member, facts);
-        member.ahead = aheadOfLeader(status, member, facts);
-        member.cutOff = !member.ahead && onlySeemsToStream(status, member, facts);
-        if (member.ahead) {
+        member.ahead = member.takesWrites ? std::nullopt : aheadOfLeader(status, member, facts);
+        member.cutOff = !member.ahead && !member.takesWrites && onlySeemsToStream(status, member, facts);
+        if (member.ahead || member.takesWrites) {
             member.lag.reset();
             member.receiveBehind.reset();
             member.replayBehind.reset();

@@ -72,6 +72,7 @@ struct MemberStatus {
     bool slotLost = false;                  ///< its replication slot on the leader is invalidated
     QString otherRole{};                    ///< Patroni's term for MemberRole::Other
     bool isStalled = false;                 ///< its member check reports a fault, or has fenced it
+    bool isWritable = false;                ///< its server reports that it is not in recovery
 
     [[nodiscard]] bool isListed() const { return role != MemberRole::Missing; }
     /// For output only; empty if the member is not listed.
@@ -156,6 +157,7 @@ struct CertificateStatus {
 struct ClusterStatus {
     QString cluster;
     QString patroniUnit;
+    int postgresPort = 0;
     QString leader; ///< holds the leader lock, even if it is unreachable or not in the project; "" = none
     bool paused = false;
     bool failsafeMode = false; ///< a leader may go on without etcd's quorum, as long as every member confirms it

@@ -48,7 +48,8 @@ MemberReport memberReport(const QString &cluster, const HostFacts &facts)
 
     MemberReport report{json[u"unsampled_seconds"].toInt() < oldestReportSeconds ? State::Current : State::Blind};
     for (const QJsonValue fault : json[u"faults"].toArray())
-        report.faults.push_back({reportedText(fault[u"kind"]), reportedText(fault[u"detail"])});
+        report.faults.push_back(
+            {reportedText(fault[u"kind"]), reportedText(fault[u"detail"]), {}, reportedText(fault[u"error"])});
     report.obstacle = reportedText(json[u"obstacle"]);
     if (const QJsonValue fence = json[u"fence"]; fence[u"at"].isDouble()) {
         report.fence =

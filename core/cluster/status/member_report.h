@@ -10,6 +10,7 @@ struct MemberFault {
     QString kind;      ///< disk, server, wal, standby or promotion
     QString detail;    ///< a path, a wait event, or synchronous_standby_names
     QDateTime since{}; ///< only of a fence
+    QString error{};   ///< of a disk that has failed; `detail` is then its mount point
 };
 
 /// What a member's check (core/plan/member_check) has found. Times are those of the host.
@@ -32,6 +33,11 @@ struct MemberReport {
     int backlogFiles = 0; ///< unarchived WAL from its time as the leader
     QString backlogDirectory{};
     QDateTime backlogSince{};
+
+    [[nodiscard]] const MemberFault *failedDisk() const
+    {
+        return faults.empty() || faults.front().error.isEmpty() ? nullptr : &faults.front();
+    }
 };
 
 /// The report comes from a host, and is not trusted. Pure.

@@ -42,6 +42,11 @@ QJsonObject currentSiteReport(const HostFacts &host, const QString &file)
 void addSiteReport(SiteFacts &site, const QJsonObject &report)
 {
     site.isReported = true;
+    if (const QString detached = reportedSiteText(report[u"detached"]);
+        site.role == SiteRole::Unknown && !detached.isEmpty()) {
+        site.role = SiteRole::Standby; // its Patroni is stopped
+        site.detached = detached;
+    }
     for (const QJsonValue condition : report[u"conditions"].toArray())
         site.conditions << reportedSiteText(condition);
     if (const QJsonValue lag = report[u"lag_seconds"]; lag.isDouble())
@@ -71,7 +76,8 @@ SiteFacts siteFactsOf(const ClusterFacts &facts, const QString &reportFile)
                 state[u"alone"].toBool(),
                 reportedSiteText(state[u"switch"][u"leader"]),
                 reportedSiteText(deployed[u"own"]),
-                reportedSiteText(deployed[u"peer"])};
+                reportedSiteText(deployed[u"peer"]),
+                state[u"withdrawable"].toBool()};
     }
     // The report of a member that has something urgent to say, else the leader's, else any.
     QJsonObject chosen;

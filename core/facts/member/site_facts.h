@@ -11,11 +11,12 @@ struct SiteFacts {
     // From Patroni's dynamic configuration.
     SiteRole role = SiteRole::Unknown;
     qint64 generation = 0;
-    QString detached{};     ///< "fenced" or "stopped": this standby follows nothing
+    QString detached{};     ///< "fenced", "stopped" or "withdrawn": this standby follows nothing
     bool isAlone = false;   ///< this primary site has diverged from the other one
     QString switchLeader{}; ///< the former leader, during a planned switch away from this site
     QString ownDigest{};    ///< see siteDigests()
     QString peerDigest{};
+    bool isWithdrawable = false; ///< it was promoted without the other site, which is not known to be fenced
 
     // From the member checks.
     bool isReported = false;

@@ -41,6 +41,7 @@ const std::vector<ManagedFile> &memberProgramFiles()
         {MemberCheckNames::moduleFile, Secret(memberFileHeader + hostProgramFile({wal, site, check}).toUtf8())},
         memberLauncher(MemberCheckNames::walProgram, "-S ", wal),
         memberLauncher(MemberCheckNames::siteProgram, "", site),
+        memberLauncher(MemberCheckNames::finalWalProgram, "", "member.final_wal"), // the member check imports it
         memberLauncher(MemberCheckNames::program, "", check)};
     return all;
 }

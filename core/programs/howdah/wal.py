@@ -5,11 +5,13 @@ import struct
 from typing import List, NamedTuple
 
 SEGMENT = re.compile(r"[0-9A-F]{24}$")
+TIMELINE_DIGITS = 8  # at the start of the name of a segment or a history file
 DEFAULT_SEGMENT_SIZE = 16 << 20
 
 # Of 64-bit fields. They are the same in every supported version of PostgreSQL.
 CONTROL_SYSTEM_OFFSET = 0  # ControlFileData.system_identifier
 CONTROL_REDO_OFFSET = 40  # ControlFileData.checkPointCopy.redo
+CONTROL_TIMELINE_OFFSET = 48  # ControlFileData.checkPointCopy.ThisTimeLineID, which has 32 bits
 PAGE_ADDRESS_OFFSET = 8  # XLogPageHeaderData.xlp_pageaddr
 PAGE_SYSTEM_OFFSET = 24  # XLogLongPageHeaderData.xlp_sysid
 SLOT_RESTART_OFFSET = 96  # ReplicationSlotOnDisk.slotdata.restart_lsn
@@ -47,8 +49,7 @@ def is_history(name: str) -> bool:
 
 
 def timeline_of(name: str) -> int:
-    """Of a segment or a history file."""
-    return int(name[:8], 16)
+    return int(name[:TIMELINE_DIGITS], 16)
 
 
 def segment_number(segment: str, size: int) -> int:
@@ -64,10 +65,10 @@ def has_same_position(segment: str, other: str) -> bool:
     return segment[8:24] == other[8:24]
 
 
-def read_number(path: str, offset: int) -> int:
+def read_number(path: str, offset: int, form: str = "=Q") -> int:
     """Raises struct.error if the file is too short."""
     with open(path, "rb") as file:
-        return int(struct.unpack_from("=Q", file.read(offset + 8), offset)[0])
+        return int(struct.unpack_from(form, file.read(offset + 8), offset)[0])
 
 
 def read_system_identifier(data: str) -> int:
@@ -76,6 +77,10 @@ def read_system_identifier(data: str) -> int:
 
 def read_redo_lsn(data: str) -> int:
     return read_number(data + "/global/pg_control", CONTROL_REDO_OFFSET)
+
+
+def read_checkpoint_timeline(data: str) -> int:
+    return read_number(data + "/global/pg_control", CONTROL_TIMELINE_OFFSET, "=I")
 
 
 def read_restart_lsn(data: str, slot: str) -> int:

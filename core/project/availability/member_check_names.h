@@ -12,7 +12,8 @@ struct MemberCheckNames {
     static constexpr QLatin1String walProgram{"/usr/local/lib/howdah/pgbackrest-wal"};
     static constexpr QLatin1String program{"/usr/local/lib/howdah/member-check"};
     static constexpr QLatin1String siteProgram{"/usr/local/lib/howdah/site-control"};
-    /// The code of all three.
+    static constexpr QLatin1String finalWalProgram{"/usr/local/lib/howdah/keep-final-wal"};
+    /// The code of all four.
     static constexpr QLatin1String moduleFile{"/usr/local/lib/howdah/member-programs.py"};
     /// Where release 0.9.0 has it.
     static constexpr QLatin1String formerModuleDirectory{"/usr/local/lib/howdah/member"};
@@ -20,6 +21,7 @@ struct MemberCheckNames {
     [[nodiscard]] QString unit() const { return QStringLiteral("member_check_%1.service").arg(cluster); }
     [[nodiscard]] QString stateDirectory() const { return QStringLiteral("/run/member_check_") + cluster; }
     [[nodiscard]] QString stateFile() const { return stateDirectory() + QStringLiteral("/state.json"); }
+    [[nodiscard]] QString lossesFile() const { return stateDirectory() + QStringLiteral("/losses.json"); }
     [[nodiscard]] QString settingsFile() const { return QStringLiteral("/etc/member_check_%1.conf").arg(cluster); }
 };
 

@@ -39,10 +39,13 @@ void askForEndpoints(const Project &project, FactRequest &request)
     }
 }
 
-void askForMemberReport(const Project &project, const Host &host, FactRequest &request)
+void askForMemberReport(const Project &project, const Host &host, Look look, FactRequest &request)
 {
-    if (host.has(Role::Postgres) && !project.isForeign())
-        request.files << MemberCheckNames{project.cluster}.stateFile();
+    if (!host.has(Role::Postgres) || project.isForeign())
+        return;
+    request.files << MemberCheckNames{project.cluster}.stateFile();
+    if (look == Look::Repository)
+        request.files << MemberCheckNames{project.cluster}.lossesFile();
 }
 
 } // namespace
@@ -96,7 +99,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     }
     if (host.has(Role::Postgres))
         askForRestoreTestResults(project, request);
-    askForMemberReport(project, host, request);
+    askForMemberReport(project, host, look, request);
     request.postgresPort = whole.postgresPort;
     if (whole.proxies)
         askForHaproxy(project.cluster, request);

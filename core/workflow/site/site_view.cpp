@@ -41,7 +41,7 @@ std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapsh
     static const QStringList allowed =
         QStringLiteral("deploy update remove decommission recover copies switchover failover restart reload reinit "
                        "pause resume config cancel-switchover cancel-restart start stop site-switch site-promote "
-                       "site-release site-rejoin")
+                       "site-release site-rejoin site-withdraw")
             .split(u' ');
     const Project &project = snapshot.project;
     const SiteFacts site = siteFactsOf(project, snapshot.facts);

@@ -65,6 +65,17 @@ public:
                                  const std::stop_token &stop) override;
 };
 
+/// Takes back a promotion before the other site has learned of it. The members stop before the generation is lowered, so that the two sites
+/// never meet as primaries without a fence.
+class SiteWithdrawWorkflow final : public SiteWorkflow {
+public:
+    [[nodiscard]] WorkflowInfo info(const Project &project) const override;
+    [[nodiscard]] Plan plan(const Snapshot &snapshot) const override;
+    [[nodiscard]] OperationForecast forecast(const Snapshot &snapshot, const Plan &plan) const override;
+    [[nodiscard]] Outcome verify(const Prepared &prepared, const RunReport &report, ClusterSession &session,
+                                 const std::stop_token &stop) override;
+};
+
 /// Empties a site that cannot follow the primary site, so that its next deployment creates it as the standby.
 class SiteRejoinWorkflow final : public SiteWorkflow {
 public:

@@ -16,7 +16,7 @@ stored_state() {
     as_root pg2 etcdctl --endpoints "https://$(address pg2):2379" --cacert "$tls/ca.pem" --cert "$tls/etcd.pem" --key "$tls/etcd.key" \
         get --print-value-only "/howdah/east/member-check/$fenced" | json 'j["fences"], j["last"]'
     for site in pg2:east pg4:west; do
-        as_root "${site%:*}" pc show-config "${site#*:}" | python3 -c 'import sys, yaml; c = yaml.safe_load(sys.stdin); print(c.get("howdah_site"), "standby_cluster" in c)'
+        as_root "${site%:*}" pc show-config "${site#*:}" | python3 -c 'import sys, yaml; c = yaml.safe_load(sys.stdin); print(c["howdah_site"]["generation"], "standby_cluster" in c)'
     done
 }
 

@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from conftest import CORE
+
 READER = {"login": "on", "member:app_ro": "on"}
 DATABASES = {"app": {"private": "app", "read-only": "app", "group:read-only": "app_ro"}}
 SCRAM = "SCRAM-SHA-256$4096:%s$" + "A" * 43 + "=:" + "A" * 43 + "="
@@ -121,3 +123,14 @@ def test_ways_around_read_only_access_are_reported(server):
                "CREATE FUNCTION wipe() RETURNS int SECURITY DEFINER RETURN 1", "app")
     assert findings(server) == {"missing-privileges": ["public.foreign_one"], "other-owner": ["postgres"], "public-write": ["public.foreign_one"],
                                 "security-definer": ["public.wipe()"], "other-membership": ["pg_monitor"]}
+
+
+def test_the_record_of_release_5e7c190b_removes_what_it_has_granted(server):
+    record = (CORE.parent / "tests/cases/promises/stored/5e7c190b/access-record.json").read_text()
+    server.sql("""CREATE ROLE howdah_app_ro; CREATE ROLE bi LOGIN IN ROLE howdah_app_ro; ALTER ROLE bi SET statement_timeout = '30s';
+        REVOKE ALL ON DATABASE app FROM PUBLIC; CREATE SCHEMA howdah_access""")
+    record = record.replace("16388", server.sql("SELECT 'bi'::regrole::oid")).replace("16387", server.sql("SELECT oid FROM pg_database WHERE datname = 'app'"))
+    server.sql(f"COMMENT ON SCHEMA howdah_access IS $${record}$$")
+    apply(server, {}, {"app": {}})
+    assert server.sql("""SELECT rolcanlogin, rolconfig, pg_has_role('bi', 'howdah_app_ro', 'MEMBER'), has_database_privilege('public', 'app', 'CONNECT')
+        FROM pg_roles WHERE rolname = 'bi'""") == "f||f|t"

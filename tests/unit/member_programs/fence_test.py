@@ -30,7 +30,7 @@ def test_waiting_for_a_standby_or_for_replay_is_never_fatal():
     for sample in (Activity(sync_wait="10:00"), Activity(standby=True, awaits_promotion=True)):
         evidence = Evidence(0)
         for now in (0, 5, 9999):
-            evidence.add_sample(sample, now, now)
+            evidence.add_sample(sample, now)
         assert len(evidence.faults(9999)) == 1 and not evidence.fatal_fault(9999)
 
 

@@ -26,7 +26,8 @@ def overlaps(spans, start, end):
 
 @dataclass
 class Schedule:
-    # Of the leader. The kinds: wal-hang, wal-error, tablespace-hang, postmaster-hang, and slow-probe, which is no fault.
+    # Of the leader. The kinds: wal-hang, wal-error, tablespace-hang, postmaster-hang, server-hang (of all its
+    # processes), and slow-probe, which is no fault.
     faults: list = field(default_factory=list)
     writes: list = field(default_factory=list)  # clients try to commit; during a postmaster-hang, over new connections
     stalls: dict = field(default_factory=lambda: {name: [] for name in REPLICAS})
@@ -37,7 +38,8 @@ class Schedule:
 
     def blocks_clients(self, time):
         fault = span_at(self.faults, time)
-        return bool(fault and fault.kind in ("wal-hang", "postmaster-hang") and span_at(self.writes, time))
+        kind = fault.kind if fault else ""
+        return kind == "server-hang" or kind in ("wal-hang", "postmaster-hang") and bool(span_at(self.writes, time))
 
 
 def random_schedule(seed):
@@ -45,7 +47,9 @@ def random_schedule(seed):
     schedule, start = Schedule(), chance.uniform(6, 12)
     for _ in range(chance.choice((1, 1, 1, 2))):
         length = chance.uniform(305, 330) if chance.random() < 0.04 else chance.uniform(20, 100)
-        kind = chance.choice(["wal-hang"] * 6 + ["wal-error", "tablespace-hang", "postmaster-hang", "slow-probe"])
+        kind = chance.choice(
+            ["wal-hang"] * 6 + ["wal-error", "tablespace-hang", "postmaster-hang", "server-hang", "slow-probe"]
+        )
         fault = Span(start, start + (min(length, 250) if kind == "slow-probe" else length), kind)
         schedule.faults.append(fault)
 
@@ -84,11 +88,11 @@ def needless(schedule, time):
     was_blocked = all(schedule.blocks_clients(time - age) for age in range(1, 30))
     if time - fault.start < (40 if was_blocked or fault.kind == "wal-error" else 300):
         return "too early"
-    if any(span.start < time - 5 and min(time, fault.end) < span.end for span in schedule.obstacles):
+    if any(span.start < time - 0.1 and min(time, fault.end) < span.end for span in schedule.obstacles):
         return "the fault has not outlasted an obstacle"
 
     def is_candidate(name):
-        was_stalled = any(max(span.start + 25, time - 30) < min(span.end, time - 5) for span in schedule.stalls[name])
+        was_stalled = any(max(span.start + 15, time - 30) < min(span.end, time - 5) for span in schedule.stalls[name])
         return not was_stalled and not any(span.start + 35 < time < span.end for span in schedule.dead_checks[name])
 
     return "" if any(map(is_candidate, REPLICAS)) else "no replica has been healthy for 30 s"
@@ -102,7 +106,7 @@ def deadline(schedule):
             [fault.start] + [span.end for span in troubles + schedule.writes if span.end > fault.start]
         ):
             is_urgent = schedule.blocks_clients(begin) or fault.kind == "wal-error"
-            end = begin + (50 if is_urgent else 310)
+            end = begin + (52 if is_urgent else 312)
             replicas = [schedule.stalls[name] + schedule.dead_checks[name] for name in REPLICAS]
             has_candidate = any(not overlaps(spans, begin - 15, end) for spans in replicas)
             if fault.kind != "slow-probe" and end < fault.end and has_candidate and not overlaps(troubles, begin, end):

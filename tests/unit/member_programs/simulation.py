@@ -88,7 +88,7 @@ class Simulation:
             attempts.begin("", self.now)
             span = span_at(spans, self.now)
             if span and span.kind == "wal-error":
-                attempts.fail("", True, self.now)
+                attempts.fail("", "EIO", True, self.now)
             else:
                 while span:
                     yield span.end - self.now + 0.01
@@ -107,17 +107,21 @@ class Simulation:
         return Activity(
             flushed=str(fault.start if is_stuck else self.now if writes else math.floor(self.now / 1000)),
             wal_wait="WALWrite" if kind == "wal-hang" or commits else "",
-            writer_waits=kind == "wal-hang" and bool(writes) or commits,
+            session_waits=kind == "wal-hang" and bool(writes) or commits,
             has_queued_clients=kind == "postmaster-hang" and bool(writes),
         )
 
-    def samples(self, add_sample, period):
+    def samples(self, evidence, period):
         while self.now < self.schedule.end:
-            began, seconds = self.now, 6 if span_at(self.schedule.slow_queries, self.now) else 0.02
+            evidence.query.begin("", self.now)
+            fault = span_at(self.schedule.faults, self.now)
+            if fault and fault.kind == "server-hang":
+                yield fault.end - self.now
+            seconds = 6 if span_at(self.schedule.slow_queries, self.now) else 0.02
             yield self.chance.uniform(0, seconds)
             sample = self.activity()
             yield self.chance.uniform(0, seconds)
-            add_sample(sample, began, self.now)
+            evidence.add_sample(sample, self.now)
             yield period()
 
     def stop(self, _):
@@ -133,19 +137,18 @@ class Simulation:
         member.fence = self.stop
         self.start(self.repeat(fence.WATCH_PERIOD, member.publish, self.schedule.dead_checks.get(name, ())))
         if name in REPLICAS:
-            evidence.add_sample(Activity(standby=True), 0, 0)
+            evidence.add_sample(Activity(standby=True), 0)
             self.start(self.attempts(evidence.disk, self.schedule.stalls[name], lambda: 5))
             return
 
         def period():
             return probe_period(evidence, self.now)
 
-        hangs = [span for span in self.schedule.faults if span.kind == "postmaster-hang"]
+        hangs = [span for span in self.schedule.faults if span.kind in ("postmaster-hang", "server-hang")]
         self.start(self.attempts(evidence.server, hangs, period))
         self.start(self.attempts(evidence.disk, [span for span in self.schedule.faults if span not in hangs], period))
-        self.start(self.samples(evidence.add_sample, period))
+        self.start(self.samples(evidence, period))
         self.start(self.repeat(fence.WATCH_PERIOD, member.watch))
-        self.start(self.repeat(fence.DECIDE_PERIOD, member.decide))
 
     def patch(self, monkeypatch):
         monkeypatch.setattr(fence, "time", self)

@@ -8,7 +8,7 @@ from unittest import mock
 from howdah.member.settings import PeerMember, PeerSettings, Settings
 from howdah.patroni import Status, parse_status
 from howdah.site import control
-from howdah.site.state import Peer, conditions, maintain
+from howdah.site.state import Peer, conditions, is_superseded, maintain
 from howdah.site.watch import Lag
 
 STANDBY = {"standby_cluster": {"host": "10.9.0.14"}}
@@ -106,6 +106,50 @@ class Fence(unittest.TestCase):
         with mock.patch.object(self.site, "edit", side_effect=ConnectionError), self.assertRaises(ConnectionError):
             self.site.fence_if_superseded({}, peer("primary", generation=5))
         self.assertEqual(self.pre_promote(NOBODY), "waits")
+
+    def remove_standby_cluster(self, **state):
+        config = dict(STANDBY, howdah_site=state, postgresql={"pg_hba": ["rule of west"]})
+        maintain(config, NOBODY, self.settings.peer, False)
+        del config["standby_cluster"]
+        self.configure(config)
+        return config
+
+    def test_a_promotion_by_hand_is_undone_while_the_primary_site_responds(self):
+        self.site.release()  # as after a switch and a switch back
+        for other in (peer("primary", generation=4), peer("replica", generation=4)._replace(leader="")):
+            config = self.remove_standby_cluster(generation=5)
+            self.assertFalse(is_superseded(other.config, Peer({}, "", config)))
+            self.assertEqual(self.pre_promote(other), "refused")
+            self.assertEqual(self.site.config()["standby_cluster"]["host"], "a4,a5")
+
+    def test_a_promotion_by_hand_behind_a_partition_fences_the_other_site_later(self):
+        self.remove_standby_cluster(generation=4)
+        self.assertEqual(self.pre_promote(NOBODY), "promoted")
+        config = self.site.config()
+        self.assertTrue(is_superseded(peer("primary", generation=4).config, Peer({}, "", config)))
+        self.assertEqual(config["postgresql"]["pg_hba"], [])
+
+    def test_a_switch_by_hand_is_accepted_and_a_fence_is_not_lifted(self):
+        self.remove_standby_cluster()
+        self.assertEqual(self.pre_promote(peer("standby_leader")), "promoted")
+        self.assertNotIn("alone", self.site.config()["howdah_site"])
+        self.remove_standby_cluster(detached="fenced")
+        self.assertEqual(self.pre_promote(NOBODY), "refused")
+
+    def test_a_withdrawn_promotion_fences_nothing(self):
+        for state, other in (
+            ({"generation": 9, "alone": True}, NOBODY),
+            ({"generation": 9, "withdrawable": True}, peer("standby_leader")),
+        ):
+            self.configure({"howdah_site": state})
+            with mock.patch.object(self.site, "ask_peer", return_value=other), self.assertRaises(control.Stop):
+                self.site.check_withdrawal()
+        for _ in range(2):
+            with mock.patch.object(self.site, "ask_peer", return_value=NOBODY):
+                self.site.check_withdrawal()
+            self.site.withdraw()
+        self.assertEqual(self.site.config()["howdah_site"], {"detached": "withdrawn", "follows": True})
+        self.assertEqual(self.pre_promote(NOBODY), "refused")
 
     def test_a_standby_follows_the_leader_until_the_primary_site_diverges(self):
         config = dict(STANDBY)

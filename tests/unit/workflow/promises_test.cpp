@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/restore_tests.h"
 #include "core/kit/kit_file.h"
+#include "core/plan/recipes/users/access_state.h"
 #include "core/plan/upgrade_state.h"
 #include "core/record/cluster_record.h"
 #include "tests/support/local_script.h"
@@ -57,6 +58,18 @@ TEST(Promises, TheStateOfAnInterruptedUpgrade)
     ASSERT_TRUE(state);
     const UpgradeState expected{false, 15, 17, "pg1", "20261231-045403", {}, {}, {}, UpgradeState::Phase::Committed};
     EXPECT_TRUE(*state == expected);
+}
+
+TEST(Promises, TheAccessRecordOfRelease5e7c190b)
+{
+    PostgresFacts server;
+    server.accessRecord = QString::fromUtf8(stored("../5e7c190b/access-record.json"));
+    server.roleIds = {{"bi", 16388}};
+    DatabaseFact &database = server.databases.emplace_back();
+    database.name = "app";
+    database.id = 16387;
+    EXPECT_EQ(accessJson(appliedAccess(server).value(), true).toStdString(),
+              stored("../5e7c190b/access.json").toStdString());
 }
 
 TEST(Promises, TheResultOfARestoreTest)

@@ -1,5 +1,7 @@
 #include "ui/monitor/operations/pause_keeper.h"
 
+#include "core/cluster/status/writers.h"
+
 #include <QSettings>
 
 namespace howdah::ui {
@@ -65,6 +67,11 @@ void PauseKeeper::resumeNow()
 {
     if (run_ && run_->isRunning())
         return;
+    if (const QStringList writers = secondWriters(workspace_.monitor.status()); !writers.isEmpty()) {
+        Q_EMIT resumed(tr("not done, because it would discard the commits of %1, which also accepts writes")
+                           .arg(writers.join(QStringLiteral(", "))));
+        return;
+    }
     run_ = &OperationRun::launch(workspace_, Resume{});
     connect(run_, &Run::finished, this, [this, run = run_] {
         const RunEnd end = run->end().value_or(RunEnd());

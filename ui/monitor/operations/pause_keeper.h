@@ -10,7 +10,7 @@ namespace howdah::ui {
 
 /// Ends a pause of automatic failover at the time that was promised, and tries again each minute until it is so. Only while the cluster is
 /// watched: what is not seen is not changed. The promise is kept in the settings of the program, so that the next window that watches the
-/// cluster goes on with it; one that is overdue by then is left to the person.
+/// cluster goes on with it; one that is overdue by then is left to the person. So is a cluster with a second writable member.
 class PauseKeeper final : public QObject {
     Q_OBJECT
 

@@ -89,6 +89,7 @@ OperationFrame::Texts SiteRoleDialog::textsOf(Action action)
     switch (action) {
     case Action::Switch: return {tr("Switch sites"), sitePage, tr("&Switch sites")};
     case Action::Promote: return {tr("Promote this site"), sitePage, tr("&Promote")};
+    case Action::Withdraw: return {tr("Withdraw the promotion"), sitePage, tr("&Withdraw")};
     case Action::Release: return {tr("Release this site"), sitePage, tr("&Release")};
     case Action::Rejoin: break;
     }
@@ -120,6 +121,7 @@ void SiteRoleDialog::replan()
     switch (action_) {
     case Action::Switch: preview(std::make_shared<SiteSwitchWorkflow>(peer_, primary_->currentText())); break;
     case Action::Promote: preview(std::make_shared<SitePromoteWorkflow>()); break;
+    case Action::Withdraw: preview(std::make_shared<SiteWithdrawWorkflow>()); break;
     case Action::Release: preview(std::make_shared<SiteReleaseWorkflow>()); break;
     case Action::Rejoin: preview(std::make_shared<SiteRejoinWorkflow>(peer_, overwrite_->isChecked())); break;
     }

@@ -32,12 +32,12 @@ private:
     QLineEdit *cluster_;
 };
 
-/// Switch, promote, release or rebuild.
+/// Switch, promote, withdraw, release or rebuild.
 class SiteRoleDialog final : public WorkflowDialog {
     Q_OBJECT
 
 public:
-    enum class Action { Switch, Promote, Release, Rejoin };
+    enum class Action { Switch, Promote, Withdraw, Release, Rejoin };
 
     /// `peer` is needed for Switch and Rejoin.
     SiteRoleDialog(Workspace &workspace, Action action, Project peer, QWidget *parent);

@@ -38,6 +38,7 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
     offer("site switch", tr("&Switch sites…"),
           [this] { withPeer([this](const PeerFiles &peer) { openRole(Switch, peer.project); }); });
     offer("site promote", tr("&Promote this site after a disaster…"), [this] { openRole(Promote); });
+    offer("site withdraw", tr("&Withdraw the promotion…"), [this] { openRole(Withdraw); });
     offer("site release", tr("Re&lease this site after a cold start…"), [this] { openRole(Release); });
     offer("site rejoin", tr("&Rebuild the standby site…"),
           [this] { withPeer([this](const PeerFiles &peer) { rebuild(peer); }); });
@@ -75,7 +76,8 @@ void SiteFlow::updateActions()
             obstacle = tr("This cluster has no other site");
         else if (command == u"site promote" && role == SiteRole::Primary)
             obstacle = tr("This is the primary site");
-        else if ((command == u"site release" || command == u"remove") && role == SiteRole::Standby)
+        else if ((command == u"site release" || command == u"site withdraw" || command == u"remove")
+                 && role == SiteRole::Standby)
             obstacle = tr("This is the standby site");
         action->setEnabled(obstacle.isEmpty());
         action->setToolTip(obstacle);

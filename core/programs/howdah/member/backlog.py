@@ -17,6 +17,7 @@ from howdah.member.processes import log, read
 from howdah.wal import (
     DEFAULT_SEGMENT_SIZE,
     SEGMENT,
+    TIMELINE_DIGITS,
     SegmentHeader,
     is_history,
     parse_history,
@@ -167,12 +168,12 @@ def archive_backlog(wal: Wal) -> None:
     # A restore can reuse the number of a timeline that was never archived. The abandoned one would then block the
     # archive.
     reused = {
-        timeline_of(name)
+        name[:TIMELINE_DIGITS]
         for name in names
         if is_history(name) and read("%s/%s" % (wal.directory, name)) not in ("", read("%s/%s" % (wal.backlog, name)))
     }
     for name in reversed(names):
-        if timeline_of(name) in reused:
+        if name[:TIMELINE_DIGITS] in reused:
             os.rename("%s/%s" % (wal.backlog, name), "%s/%s.diverged" % (wal.backlog, name))
     for name in waiting_in(wal.backlog):
         path = "%s/%s" % (wal.backlog, name)

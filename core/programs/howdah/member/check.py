@@ -11,8 +11,10 @@ from typing import Any, Callable, Dict, Union
 
 from howdah.member.backlog import Wal, archive_backlog, waiting_in
 from howdah.member.divergence import DivergenceWatch
-from howdah.member.evidence import Evidence
-from howdah.member.fence import DECIDE_PERIOD, WATCH_PERIOD, Fence
+from howdah.member.evidence import Evidence, Fault
+from howdah.member.fence import WATCH_PERIOD, Fence
+from howdah.member.final_wal import PrimaryWatch
+from howdah.member.losses import LossWatch
 from howdah.member.probes import ActivityProbe, postmaster_pid, probe_disks, probe_period, probe_server
 from howdah.member.processes import log, read, replace_file
 from howdah.member.settings import Settings, read_settings
@@ -37,6 +39,10 @@ def repeat(seconds: Union[float, Callable[[], float]], task: Callable[[], None])
     threading.Thread(target=loop, daemon=True).start()
 
 
+def reported(fault: Fault) -> Dict[str, str]:
+    return {"kind": fault.kind, "detail": fault.detail, **({"error": fault.error} if fault.error else {})}
+
+
 def metrics(state: Dict[str, Any]) -> str:
     first, is_fenced = state["faults"][0]["kind"] if state["faults"] else "", state["fence"].get("active", False)
     lines = ['stalled{cause="%s"} %d' % (kind, kind == first) for kind in ("disk", "server", "wal", "standby")]
@@ -59,6 +65,7 @@ class MemberCheck:
         self.fence = Fence(settings, self.evidence, self.state.get("fence", {}))
         self.histories = SharedHistories(settings.etcd())
         self.divergence = DivergenceWatch(settings, self.activity, settings.etcd())
+        self.primary, self.losses = PrimaryWatch(settings), LossWatch(settings, self.activity)
         self.site = SiteWatch(settings, self.activity) if settings.peer else None
         self.backlog: Dict[str, Any] = self.state.get("backlog", {})
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
@@ -68,6 +75,9 @@ class MemberCheck:
 
     def probe_server(self) -> None:
         probe_server(self.settings, self.evidence.server)
+
+    def follow_primary(self) -> None:
+        self.primary.follow(self.activity.is_primary())
 
     def note_lost_leader(self) -> None:
         """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic
@@ -115,15 +125,16 @@ class MemberCheck:
         now, sample, site = time.monotonic(), self.activity.sample, self.site
         state = {
             "time": int(time.time()) // 5 * 5,
-            "faults": [{"kind": fault.kind, "detail": fault.detail} for fault in self.evidence.faults(now)],
+            "faults": [reported(fault) for fault in self.evidence.faults(now)],
             "unsampled_seconds": int(now - self.evidence.sampled) // 10 * 10,
-            "primary": bool(sample and not sample.standby),
+            "primary": self.activity.is_primary(),
             "fence": self.fence.last._asdict() if self.fence.last else {},
             "is_fence_due": bool(self.evidence.fatal_fault(now)),
             "obstacle": self.fence.clearance.obstacle,
             "consumers": sorted(sample.logical.values()) if sample else [],
             "disconnected": self.shutdown.last,
             "backlog": self.backlog,
+            "losses": self.losses.summaries(),
             "site": site.report._asdict() if site and site.report else {},
         }
         if state != self.state:
@@ -140,9 +151,10 @@ def main() -> None:
         repeat(lambda: probe_period(check.evidence, time.monotonic()), probe)
     repeat(1, check.shutdown.run)
     repeat(5, check.divergence.run)
-    repeat(DECIDE_PERIOD, check.fence.decide)
     repeat(WATCH_PERIOD, check.fence.watch)
     repeat(WATCH_PERIOD, check.fence.publish)
+    repeat(0.5, check.follow_primary)
+    repeat(10, check.losses.run)
     repeat(1, check.write_state)
     if check.site:
         repeat(4, check.site.run)

@@ -13,7 +13,8 @@ CANDIDATE_SECONDS = 30  # that a replica must have been healthy
 PUBLISH_SECONDS = 10  # between two records of a member
 SILENT_SECONDS = 25  # without a new record
 GAP_SECONDS = 20  # between two views, after which the earlier ones no longer count
-VIEW_SECONDS = 5  # the greatest age of the view that allows a fence
+VIEW_SECONDS = 3  # the greatest age of the view that allows a fence
+UNHEALTHY_SECONDS = 5  # of a fault, after which a replica is no candidate
 SERVED_SECONDS = 60  # that a leader must have been healthy before a second fence
 WINDOW_SECONDS = 3600
 

@@ -10,6 +10,7 @@ FENCE_SECONDS = 40  # of a fault that has kept clients from committing for BLOCK
 BLOCKED_SECONDS = 30
 PATIENT_FENCE_SECONDS = 300  # of a fault while clients commit, or none tries to
 FRESH_SECONDS = 1  # the greatest age of an observation that causes a fence
+SLOW_QUERY_SECONDS = 5  # after which a sample no longer shows that sessions are still waiting
 FENCING_KINDS = ("disk", "server", "wal")
 
 
@@ -20,8 +21,8 @@ class Activity(NamedTuple):
     flushed: str = ""
     replayed: int = 0
     wal_wait: str = ""  # of any process
-    writer_waits: bool = False  # a client's transaction that has changed data is waiting for a disk
-    running_writers: List[int] = []  # such transactions that report no wait event
+    session_waits: bool = False  # a client's statement is waiting for the disk of the data or the WAL
+    running_sessions: List[int] = []  # with a statement, and no wait event
     sync_wait: str = ""  # when the oldest statement that waits for a standby began
     confirmed: str = ""  # by the synchronous standbys
     synchronous: str = ""
@@ -40,6 +41,7 @@ class Fault(NamedTuple):
     detail: str
     since: float
     seen: float  # when it was last known to be present
+    error: str = ""  # of a disk that has failed
     prevents_commits: bool = False  # whether or not a client tries
 
 
@@ -57,9 +59,9 @@ class Attempts:
     def succeed(self) -> None:
         self.failure = self.pending = None
 
-    def fail(self, detail: str, prevents_commits: bool, now: float) -> None:
+    def fail(self, detail: str, error: str, prevents_commits: bool, now: float) -> None:
         first = self.failure or self.pending
-        self.failure = Fault(self.kind, detail, first.since if first else now, now, prevents_commits)
+        self.failure = Fault(self.kind, detail, first.since if first else now, now, error, prevents_commits)
         self.pending = None
 
     def fault(self, now: float) -> Optional[Fault]:
@@ -87,14 +89,16 @@ class Evidence:
     """Each probe's thread writes only its own part."""
 
     def __init__(self, now: float) -> None:
-        self.disk, self.server = Attempts("disk"), Attempts("server")
+        self.disk, self.server, self.query = Attempts("disk"), Attempts("server"), Attempts("")
         self.sample: Optional[Activity] = None  # None while the server cannot be queried
         self.stalls: List[Fault] = []
         self.blocked: Optional[Fault] = None  # clients have waited in every sample, and no WAL was flushed
         self.sampled = self.flushed = self.was_standby = now
 
-    def add_sample(self, sample: Optional[Activity], began: float, now: float) -> None:
-        """The query ran at some time between `began` and `now`."""
+    def add_sample(self, sample: Optional[Activity], now: float) -> None:
+        """Ends the attempt `query`. The server was read at some time during it."""
+        began = self.query.pending.since if self.query.pending else now
+        self.query.succeed()
         before, self.sample = self.sample, sample
         if not sample:
             self.stalls, self.blocked = [], None
@@ -109,8 +113,9 @@ class Evidence:
             self.flushed, self.blocked = now, None
         server = self.server.fault(now)
         refuses_clients = sample.has_queued_clients and server and server.since < self.sampled
-        is_blocked = not sample.standby and (sample.writer_waits or refuses_clients)
-        self.blocked = Fault("", "", self.blocked.since if self.blocked else now, began) if is_blocked else None
+        is_blocked = not sample.standby and (sample.session_waits or refuses_clients)
+        seen = now if now - began <= SLOW_QUERY_SECONDS else began
+        self.blocked = Fault("", "", self.blocked.since if self.blocked else now, seen) if is_blocked else None
         self.sampled = now
         if sample.standby:
             self.was_standby = now
@@ -125,7 +130,9 @@ class Evidence:
 
     def fatal_fault(self, now: float) -> Optional[Fault]:
         """The fault that justifies a fence. Its `seen` is that of the oldest observation that this depends on."""
-        blocked, found = self.blocked, []
+        blocked, query, found = self.blocked, self.query.fault(now), []
+        if query and now - query.since >= BLOCKED_SECONDS:  # it reads only shared memory, so no session gets on
+            blocked = query
         for fault in self.fencing_faults(now, FENCE_SECONDS):
             lasted = fault.seen - fault.since
             if lasted >= PATIENT_FENCE_SECONDS:

@@ -10,7 +10,15 @@ import signal
 import time
 from typing import List, NamedTuple, Optional
 
-from howdah.member.clearance import PUBLISH_SECONDS, WATCH_SECONDS, Clearance, Record, View, fault_to_fence
+from howdah.member.clearance import (
+    PUBLISH_SECONDS,
+    UNHEALTHY_SECONDS,
+    WATCH_SECONDS,
+    Clearance,
+    Record,
+    View,
+    fault_to_fence,
+)
 from howdah.member.evidence import Evidence, Fault
 from howdah.member.probes import postmaster_pid
 from howdah.member.processes import Process, is_in_operation, log, processes
@@ -18,7 +26,6 @@ from howdah.member.settings import Settings
 from howdah.patroni import Cluster, read_cluster
 from howdah.rest import Json
 
-DECIDE_PERIOD = 0.25
 WATCH_PERIOD = 2
 RELEASE_SECONDS = 30  # without a fault
 
@@ -37,7 +44,7 @@ def parse_record(values: Json) -> Record:
 
 
 class Fence:
-    """decide(), watch() and publish() each run in their own thread, so that no request delays a decision."""
+    """watch() and publish() each run in their own thread."""
 
     def __init__(self, settings: Settings, evidence: Evidence, last: Json) -> None:
         self.settings, self.evidence, self.etcd = settings, evidence, settings.etcd()
@@ -56,10 +63,6 @@ class Fence:
 
     def decide(self) -> None:
         now = time.monotonic()
-        if self.evidence.faults(now):
-            self.was_faulty = now
-        if self.is_active():
-            return
         fault = fault_to_fence(self.evidence, self.clearance, now)
         if fault:
             self.fence(fault)
@@ -69,7 +72,10 @@ class Fence:
             )
 
     def watch(self) -> None:
-        faults = self.evidence.fencing_faults(time.monotonic(), WATCH_SECONDS)
+        now = time.monotonic()
+        faults = self.evidence.fencing_faults(now, WATCH_SECONDS)
+        if self.evidence.faults(now):
+            self.was_faulty = now
         if self.last and self.last.active:
             self.clearance = Clearance()
             self.release_if_recovered(self.last)
@@ -79,6 +85,7 @@ class Fence:
             self.clearance = Clearance("disabled")
         else:
             self.update_clearance(min(fault.since for fault in faults) - self.evidence.was_standby)
+            self.decide()
 
         fault = self.evidence.fatal_fault(time.monotonic())
         obstacle = self.clearance.obstacle if fault else ""
@@ -87,7 +94,9 @@ class Fence:
         self.logged_obstacle = obstacle
 
     def update_clearance(self, served: float) -> None:
-        """The keys are read again after the members, which can take seconds to respond."""
+        """The keys are read again after the members, which can take seconds to respond. Their positions are compared
+        with the earlier one of the leader.
+        """
         member = self.settings.member
         try:
             cluster = self.cluster()
@@ -101,7 +110,13 @@ class Fence:
             }
             began = time.monotonic()
             records = {name: parse_record(values) for name, values in self.etcd.below(self.directory).items()}
-            view = View(self.cluster(), records, statuses, is_in_operation(), time.time())
+            view = View(
+                self.cluster()._replace(leader_lsn=cluster.leader_lsn),
+                records,
+                statuses,
+                is_in_operation(),
+                time.time(),
+            )
         except ConnectionError:
             self.clearance = self.clearance.without_view("no-etcd")
             return
@@ -121,7 +136,7 @@ class Fence:
         last = self.last
         record = Record(
             time=int(time.time()),
-            healthy=not is_fenced and not self.evidence.faults(time.monotonic()),
+            healthy=not is_fenced and not self.evidence.faults(time.monotonic(), UNHEALTHY_SECONDS),
             fenced=is_fenced,
             fences=sorted(set(known.fences + ([last.at] if last else [])))[-2:],
         )

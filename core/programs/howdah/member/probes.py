@@ -33,8 +33,9 @@ SELECT json_build_object('standby', pg_is_in_recovery(),
     'replayed', pg_last_wal_replay_lsn() - '0/0'::pg_lsn,
     'wal_wait', min(wait_event) FILTER (WHERE wait_event_type IN ('IO', 'LWLock')
         AND lower(wait_event) IN ('walwrite', 'walsync', 'walinsert', 'walbufmapping', 'walinitwrite', 'walinitsync')),
-    'writer_waits', bool_or(wait_event_type IN ('IO', 'LWLock')) FILTER (WHERE is_writer),
-    'running_writers', json_agg(pid) FILTER (WHERE is_writer AND wait_event IS NULL),
+    'session_waits', bool_or(is_working AND wait_event NOT ILIKE 'BufFile%'
+        AND (wait_event_type IN ('IO', 'LWLock') OR lower(wait_event) = 'bufferio')),
+    'running_sessions', json_agg(pid) FILTER (WHERE is_working AND wait_event IS NULL),
     'sync_wait', min(query_start) FILTER (WHERE wait_event = 'SyncRep' AND wait_event_type = 'IPC'),
     'confirmed', (SELECT max(flush_lsn) FROM pg_stat_get_wal_senders() WHERE sync_state IN ('sync', 'quorum')),
     'synchronous', current_setting('synchronous_standby_names'),
@@ -44,7 +45,8 @@ SELECT json_build_object('standby', pg_is_in_recovery(),
     'physical', json_agg(pid) FILTER (WHERE backend_type = 'walsender' AND datid IS NULL),
     'logical', (SELECT json_object_agg(active_pid, slot_name) FROM pg_get_replication_slots()
         WHERE active AND slot_type = 'logical'))
-FROM (SELECT *, backend_xid IS NOT NULL AND backend_type <> 'autovacuum worker' AS is_writer
+FROM (SELECT *, (state = 'active' OR backend_xid IS NOT NULL)
+        AND backend_type NOT IN ('autovacuum worker', 'walsender') AS is_working
     FROM pg_stat_get_activity(NULL)) AS activity"""
 
 
@@ -63,14 +65,14 @@ def is_unconfirmed(settings: Settings) -> bool:
     return Process(int(read(settings.state_directory + "/site-waiting") or 0)).is_alive()
 
 
-def connect(settings: Settings) -> Any:
+def connect(settings: Settings, database: str = "postgres") -> Any:
     from patroni import psycopg  # type: ignore
 
     connection = psycopg.connect(
         host=SOCKET_DIRECTORY,
         port=settings.port,
         user="postgres",
-        dbname="postgres",
+        dbname=database,
         application_name="howdah-check",
         options=SESSION_OPTIONS,
     )
@@ -79,14 +81,33 @@ def connect(settings: Settings) -> Any:
 
 
 def probe_period(evidence: Evidence, now: float) -> float:
-    return 1 if evidence.fencing_faults(now, 1) else 5
+    return 0.5 if evidence.fencing_faults(now, 1) else 5
+
+
+def mount_point_of(path: str) -> str:
+    """From the kernel's list, because a file system that has failed does not answer stat()."""
+    resolved = os.path.realpath(path) + "/"
+    points = (line.split()[1].replace(r"\040", " ") for line in read("/proc/mounts").splitlines())
+    return max((point for point in points if resolved.startswith(point.rstrip("/") + "/")), key=len, default=path)
+
+
+def probe_directory(path: str, may_write: bool) -> None:
+    if os.statvfs(path).f_flag & os.ST_RDONLY:
+        raise OSError(errno.EROFS, os.strerror(errno.EROFS))
+    if may_write:
+        with tempfile.TemporaryFile(dir=path + "/.", prefix="pgsql_tmp", buffering=0) as file:
+            file.write(bytes(4096))
+            os.fdatasync(file.fileno())
 
 
 def probe_disks(settings: Settings, attempts: Attempts) -> None:
-    """Writes and syncs one block on each file system of the data directory. The file has no name."""
-    data, devices = settings.data, set()
+    """Writes and syncs one block, in a file without a name, on each file system of the data directory.
+
+    Without a server it only reads, because Patroni may be rebuilding the directory.
+    """
+    data, devices, has_server = settings.data, set(), bool(postmaster_pid(settings))
     essential = [data, data + "/pg_wal"]
-    paths = essential[:] if postmaster_pid(settings) else []
+    paths = essential[:]
     for path in paths:
         attempts.begin(path, time.monotonic())
         try:
@@ -95,12 +116,10 @@ def probe_disks(settings: Settings, attempts: Attempts) -> None:
             device = os.stat(path).st_dev
             if device not in devices:
                 devices.add(device)
-                with tempfile.TemporaryFile(dir=path + "/.", prefix="pgsql_tmp", buffering=0) as file:
-                    file.write(bytes(4096))
-                    os.fdatasync(file.fileno())
+                probe_directory(path, has_server)
         except OSError as error:
             if error.errno in DISK_ERRORS:
-                attempts.fail("%s (%s)" % (path, error.strerror), path in essential, time.monotonic())
+                attempts.fail(mount_point_of(path), os.strerror(error.errno), path in essential, time.monotonic())
                 return
     attempts.succeed()
 
@@ -163,15 +182,16 @@ class ActivityProbe:
     def completed(self, sample: Activity) -> Activity:
         """Some file operations of PostgreSQL have no wait event, but the kernel shows that the process waits."""
         return sample._replace(
-            writer_waits=sample.writer_waits or any(Process(pid).state == "D" for pid in sample.running_writers),
+            session_waits=sample.session_waits or any(Process(pid).state == "D" for pid in sample.running_sessions),
             has_queued_clients=bool(self.evidence.server.pending) and has_queued_clients(self.settings.port),
             awaits_promotion=sample.standby and not sample.streams and self.awaits_promotion(),
         )
 
     def run(self) -> None:
-        before, began = self.current(), time.monotonic()
+        before = self.current()
+        self.evidence.query.begin("", time.monotonic())
         sample = self.query() if self.connection or postmaster_pid(self.settings) else None
-        self.evidence.add_sample(sample and self.completed(sample), began, time.monotonic())
+        self.evidence.add_sample(sample and self.completed(sample), time.monotonic())
         self.sample = sample or self.sample
         if sample and not sample.standby and (not before or before.standby) and sample.checkpointer:
             # A checkpointer that started during recovery ignores archive_timeout until it wakes up. This signal only

@@ -23,10 +23,13 @@ from howdah.site.state import (
     exclude_peer,
     follow,
     followed_hosts,
+    is_promoted_by_hand,
     is_standby,
     make_primary,
     set_state,
     state_of,
+    undo_demotion,
+    withdraw,
 )
 from howdah.site.store import Site
 from howdah.wal import parse_lsn
@@ -87,6 +90,9 @@ class Control(Site):
             peer = self.ask_peer(1 if is_warm else 4)
             try:
                 config = self.config()
+                if is_promoted_by_hand(config):
+                    peer = self.ask_peer(8)
+                    config, is_warm = self.settle_promotion_by_hand(config, peer, has_written=False), True
                 if is_standby(config) or self.fence_if_superseded(config, peer):
                     raise Stop("site-is-standby " + self.settings.cluster)
                 if (
@@ -184,13 +190,13 @@ class Control(Site):
 
         def revert(config: Config) -> None:
             if config.get("pause") and not os.path.exists(self.settings.data + "/standby.signal"):
-                config.pop("standby_cluster", None)
+                undo_demotion(config)
 
         if not state_of(self.config()).switch:
             return
         self.confirm()
         if is_standby(self.edit(revert)):  # somebody has resumed the site, so it runs as a standby
-            self.edit(lambda config: config.pop("standby_cluster", None))
+            self.edit(undo_demotion)
         elif not postmaster_pid(self.settings):
             self.settings.patroni(login=api_login(self.settings.patroni_file())).send(
                 "POST", "/restart", {"timeout": 300}
@@ -216,9 +222,7 @@ class Control(Site):
 
         def change(config: Config) -> None:
             if is_standby(config):
-                make_primary(config, peer, time.time())
-                if mode == "alone":
-                    exclude_peer(config, self.peer_settings)
+                make_primary(config, peer, self.peer_settings, mode == "alone", time.time())
 
         peer = self.ask_peer(3)
         if is_standby(self.config()):
@@ -241,6 +245,16 @@ class Control(Site):
             for name in ("replication", "rewind")
         ]
         self.execute("SET synchronous_commit = local", "SET log_min_error_statement = panic", *statements)
+
+    def check_withdrawal(self) -> None:
+        """A site that has been fenced stays fenced, so a withdrawal would then leave no primary."""
+        state = state_of(self.config())
+        if state.detached != "withdrawn" and (not state.withdrawable or is_standby(self.ask_peer(8).config)):
+            raise Stop("site-not-withdrawable " + self.settings.cluster)
+
+    def withdraw(self) -> None:
+        """After every member has stopped."""
+        self.edit(withdraw)
 
     def checkpoint(self) -> None:
         self.execute("CHECKPOINT")

@@ -20,9 +20,11 @@ class Switch(NamedTuple):
 
 class SiteState(NamedTuple):
     generation: int  # rises with every promotion; of two primary sites, the one with the lower generation fences itself
-    detached: str  # "fenced" or "stopped": this standby follows nothing, and keeps its data until it is rebuilt
+    detached: str  # fenced, stopped or withdrawn: this standby follows nothing, and keeps its data until it is rebuilt
     alone: bool  # this primary site has diverged from the other one, and does not admit it
     switch: Optional[Switch]  # a planned switch has begun here
+    withdrawable: bool  # it was promoted without the other site, which it has not seen as a standby since
+    follows: bool  # it is a standby until Howdah promotes it, even if somebody removes standby_cluster
 
 
 class Deployment(NamedTuple):
@@ -53,6 +55,8 @@ def state_of(config: Config) -> SiteState:
         detached=state.get("detached") or "",
         alone=bool(state.get("alone")),
         switch=None if switch is None else Switch(switch.get("leader", ""), switch.get("end_lsn")),
+        withdrawable=bool(state.get("withdrawable")),
+        follows=bool(state.get("follows")),
     )
 
 
@@ -78,9 +82,14 @@ def followed_hosts(config: Config) -> List[str]:
     return [host for host in (config.get("standby_cluster") or {}).get("host", "").split(",") if host]
 
 
+def is_promoted_by_hand(config: Config) -> bool:
+    return state_of(config).follows and not is_standby(config)
+
+
 def is_superseded(config: Config, peer: Peer) -> bool:
     """A standby can have a higher generation than a primary site that was rebuilt from its backups."""
-    return not is_standby(config) and not is_standby(peer.config) and generation_of(config) < generation_of(peer.config)
+    is_peer_promoted = not is_standby(peer.config) and not is_promoted_by_hand(peer.config)
+    return not is_standby(config) and is_peer_promoted and generation_of(config) < generation_of(peer.config)
 
 
 def follow(config: Config, settings: PeerSettings, first: str) -> None:
@@ -95,7 +104,7 @@ def detach(config: Config, why: str) -> None:
     """Without a host, Patroni neither streams nor runs pg_rewind. It demotes a primary only if it is not paused."""
     config["standby_cluster"] = {"restore_command": "/bin/false", "create_replica_methods": ["copy_leader"]}
     config.pop("pause", None)
-    set_state(config, detached=why, switch=None, alone=None)
+    set_state(config, detached=why, switch=None, alone=None, withdrawable=None, follows=True)
 
 
 def exclude_peer(config: Config, settings: PeerSettings) -> None:
@@ -115,21 +124,53 @@ def withhold_slots(config: Config) -> None:
         )
 
 
-def make_primary(config: Config, peer: Peer, now: float) -> None:
+def make_primary(config: Config, peer: Peer, settings: PeerSettings, is_alone: bool, now: float) -> None:
     """The time orders two promotions if this site has not learned of the first."""
     config.pop("standby_cluster", None)
     config.pop("pause", None)
     withhold_slots(config)
     generation = max(generation_of(config) + 1, generation_of(peer.config) + 1, int(now))
-    set_state(config, generation=generation, detached=None, switch=None)
+    set_state(config, generation=generation, detached=None, switch=None, follows=None)
+    if is_alone:
+        exclude_peer(config, settings)
+        set_state(config, withdrawable=True)
+
+
+def undo_demotion(config: Config) -> None:
+    config.pop("standby_cluster", None)
+    set_state(config, follows=None)
+
+
+def settle_promotion_by_hand(config: Config, peer: Peer, settings: PeerSettings, has_written: bool, now: float) -> None:
+    """Undoes it while the primary site responds. Otherwise it becomes a promotion like Howdah's, which fences that site
+    later.
+    """
+    if not is_promoted_by_hand(config):
+        return
+    detached = state_of(config).detached
+    if not detached and (not peer.members or is_standby(peer.config)):
+        make_primary(config, peer, settings, not peer.members, now)
+    elif detached or has_written:
+        detach(config, detached or "stopped")
+    else:
+        follow(config, settings, peer.leader)
+
+
+def withdraw(config: Config) -> None:
+    detach(config, "withdrawn")
+    set_state(config, generation=None)
 
 
 def maintain(config: Config, peer: Peer, settings: PeerSettings, is_in_operation: bool) -> None:
     """What the member check keeps up to date."""
     state = state_of(config)
+    if is_standby(config):
+        set_state(config, follows=True)
     if not is_standby(config):
         if state.switch and not config.get("pause"):  # it was given up with "resume"
             set_state(config, switch=None)
+        if state.withdrawable and is_standby(peer.config):
+            set_state(config, withdrawable=None)
     elif state.detached or not peer.leader_in("primary") or is_standby(peer.config):
         return
     elif state_of(peer.config).alone:

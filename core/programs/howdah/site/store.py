@@ -11,7 +11,15 @@ from howdah.member.processes import log, replace_file
 from howdah.member.settings import Settings
 from howdah.patroni import Api, Cluster, Config, Status, api_login, keys_directory, read_cluster
 from howdah.rest import Tls
-from howdah.site.state import Peer, detach, generation_of, is_superseded
+from howdah.site.state import (
+    Peer,
+    detach,
+    generation_of,
+    is_promoted_by_hand,
+    is_standby,
+    is_superseded,
+    settle_promotion_by_hand,
+)
 
 EDIT_ATTEMPTS = 20
 
@@ -95,6 +103,26 @@ class Site:
         )
         leader = next((name for name in sorted(found) if found[name].status.is_leader()), "")
         return Peer({name: answer.status for name, answer in found.items()}, leader, newest.config)
+
+    def settle_promotion_by_hand(self, config: Config, peer: Peer, has_written: bool) -> Config:
+        if not is_promoted_by_hand(config):
+            return config
+        config = self.edit(
+            lambda now: settle_promotion_by_hand(now, peer, self.peer_settings, has_written, time.time())
+        )
+        if is_standby(config):
+            log(
+                "undid a promotion by hand, because %s is the primary site; use howdahctl site"
+                % self.peer_settings.cluster
+            )
+            self.wake_patroni()
+        else:
+            log(
+                "accepted a promotion by hand, because %s does not respond as the primary site"
+                % self.peer_settings.cluster
+            )
+            self.confirm()
+        return config
 
     def fence_if_superseded(self, config: Config, peer: Peer) -> bool:
         def fence(current: Config) -> None:

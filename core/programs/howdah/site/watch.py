@@ -21,6 +21,7 @@ class SiteReport(NamedTuple):
 
     conditions: List[str]
     lag_seconds: Optional[int]
+    detached: str  # for Howdah, which cannot read the configuration while Patroni is stopped
     peer_role: str
     peer_leader: str
     peer_knows: str
@@ -70,6 +71,7 @@ class SiteWatch:
         if not self.site.fence_if_superseded(self.config, peer) and cluster.config:
             if own.role == "primary":
                 self.site.confirm()
+                self.site.settle_promotion_by_hand(self.config, peer, has_written=True)  # it has bypassed pre_promote
             self.site.edit_if_needed(
                 self.config, lambda config: maintain(config, peer, self.site.peer_settings, is_in_operation())
             )
@@ -100,6 +102,7 @@ class SiteWatch:
         self.report = SiteReport(
             conditions=found,
             lag_seconds=None if "detached" in found else self.lag.update(writer, follower, time.time()),
+            detached=state_of(self.config).detached,
             peer_role="" if not peer.config else "standby" if is_standby(peer.config) else "primary",
             peer_leader=peer.leader,
             peer_knows=deployment_of(peer.config).peer,

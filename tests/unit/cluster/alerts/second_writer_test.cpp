@@ -1,9 +1,12 @@
 // A frozen Patroni: another member leads, and PostgreSQL beside it goes on taking writes.
 
 #include "core/cluster/operation/operation.h"
+#include "core/tools/host_script.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
+
+#include <QJsonArray>
 
 namespace howdah::test::second_writer_test {
 namespace {
@@ -44,25 +47,51 @@ TEST_F(SecondWriter, IsAProblemOfTheHighestLevel)
     EXPECT_FALSE(cluster_.alert(AlertKind::MemberMissing)) << "which would have its service started";
 }
 
-TEST_F(SecondWriter, WithoutAPatroniItIsStarted)
+TEST_F(SecondWriter, IsStoppedWithItsServerAlsoWithoutAPatroni)
 {
     cluster_.facts["pg2"].listeners.clear();
     ASSERT_TRUE(alert());
-    EXPECT_TRUE(alert()->next.contains("howdahctl start PROJECT pg2 patroni")) << alert()->next.toStdString();
-    const ServiceOrder start{"pg2", ServiceId::Patroni, true};
-    EXPECT_FALSE(forecast(start, cluster_.project, cluster_.status()).refused);
+    const ServiceOrder stop{"pg2", ServiceId::Patroni, false};
+    EXPECT_FALSE(forecast(stop, cluster_.project, cluster_.status()).refused);
+    EXPECT_TRUE(callFor(stop, cluster_.status()).command.value().argv().contains(hostScript("stop_server.sh")));
+    EXPECT_FALSE(isSettled(stop, cluster_.status(), cluster_.status()));
 }
 
-TEST_F(SecondWriter, IsNobodyWhomAPatroniWatchesOver)
+TEST_F(SecondWriter, IsNotAMemberThatWasQueriedBeforeOrAfterItsDemotion)
 {
-    cluster_.facts["pg2"].patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
-    EXPECT_FALSE(alert()) << "it was asked before the switchover";
+    HostFacts &old = cluster_.facts["pg2"];
+    old.patroni = QJsonObject{{"state", "running"}, {"role", "replica"}};
+    EXPECT_FALSE(alert());
+    old.patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
+    old.patroniCluster = QJsonObject{{"members", QJsonArray{QJsonObject{{"name", "pg2"}, {"role", "leader"}}}}};
+    EXPECT_FALSE(alert());
 }
 
-TEST_F(SecondWriter, IsNobodyWhileNobodyElseLeads)
+TEST_F(SecondWriter, IsNotTheOnlyWritableServer)
 {
     cluster_.facts["pg1"].patroni->insert("role", "replica");
     EXPECT_FALSE(alert());
+}
+
+TEST(PausedSecondWriter, IsNoReplicaAndResumeNeedsTheTypedName)
+{
+    LiveCluster cluster;
+    for (const char *name : {"pg1", "pg2", "pg3"})
+        cluster.facts[name].patroniCluster->insert("pause", true);
+    EXPECT_TRUE(forecast(Resume{}, cluster.project, cluster.status()).peril.isNone());
+
+    cluster.facts["pg2"].patroni =
+        QJsonObject{{"state", "running"}, {"role", "primary"}, {"xlog", QJsonObject{{"location", 4096}}}};
+    const QJsonValue member = toJson(cluster.status()).value("members")[1];
+    EXPECT_TRUE(member["takes_writes"].toBool());
+    EXPECT_EQ(member["role"], "primary");
+    EXPECT_TRUE(cluster.alert(AlertKind::SecondWriter));
+    EXPECT_EQ(forecast(Resume{}, cluster.project, cluster.status()).peril.losses.size(), 1U);
+
+    cluster.lose("pg2");
+    const OperationForecast unchecked = forecast(Resume{}, cluster.project, cluster.status());
+    EXPECT_TRUE(unchecked.peril.isNone());
+    EXPECT_EQ(unchecked.warnings.size(), 1);
 }
 
 TEST_F(SecondWriter, IsNoReplica)

@@ -45,6 +45,17 @@ TEST_F(StallAlerts, ALeaderThatCannotCommitIsNotHealthy)
     EXPECT_TRUE(cluster_.alerts().front().cause.contains("/data/pg_wal"));
 }
 
+TEST_F(StallAlerts, AFailedDiskIsNamedInsteadOfTheStateThatItCauses)
+{
+    cluster_.setList([](QJsonObject &member) {
+        member["state"] = member["name"] == "pg2" ? "creating replica" : member["state"].toString();
+    });
+    cluster_.facts["pg2"].patroni->insert("state", "creating replica");
+    report("pg2", R"({"faults": [{"kind": "disk", "detail": "/data1", "error": "Input/output error"}]})");
+    EXPECT_FALSE(cluster_.alert(AlertKind::MemberState));
+    EXPECT_TRUE(cluster_.alert(AlertKind::DiskFailed).value().what.contains("/data1"));
+}
+
 TEST_F(StallAlerts, OfOtherMembers)
 {
     report("pg2", R"({"faults": [{"kind": "promotion"}]})");

@@ -83,10 +83,15 @@ Scene siteRole(const QString &name, ui::SiteRoleDialog::Action action)
     return dialog(
         name, [](LiveSample &) {},
         [action](ui::Workspace &workspace) {
-            const TwoSites sites;
+            TwoSites sites;
             std::shared_ptr<Workflow> workflow = std::make_shared<SitePromoteWorkflow>();
             if (action == ui::SiteRoleDialog::Action::Switch)
                 workflow = std::make_shared<SiteSwitchWorkflow>(sites.east.project, "west");
+            if (action == ui::SiteRoleDialog::Action::Withdraw) {
+                sites.promoteWest(true);
+                sites.setState(sites.west, {{"withdrawable", true}});
+                workflow = std::make_shared<SiteWithdrawWorkflow>();
+            }
             auto *made = new ui::SiteRoleDialog(workspace, action, sites.west.project, nullptr);
             made->setPlan(ui::ComparedPlan{sites.prepare(*workflow, sites.west), workflow});
             return made;
@@ -173,6 +178,7 @@ std::vector<Scene> monitorDialogScenes()
         dialog("add-site", plain, [](ui::Workspace &workspace) { return new ui::AddSiteDialog(workspace, nullptr); }),
         siteRole("site-switch", ui::SiteRoleDialog::Action::Switch),
         siteRole("site-promote", ui::SiteRoleDialog::Action::Promote),
+        siteRole("site-withdraw", ui::SiteRoleDialog::Action::Withdraw),
         upgrade("upgrade", false),
         upgrade("upgrade-rollback", true),
         dialog("drill-refused", hasNoLeader, [](ui::Workspace &workspace) { return new ui::DrillDialog(workspace); }),

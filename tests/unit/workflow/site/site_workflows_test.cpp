@@ -89,6 +89,31 @@ TEST_F(Sites, OnlyAPrimarySiteWithoutALeaderIsReleased)
     EXPECT_EQ(plan.losses().size(), 1U);
 }
 
+TEST_F(Sites, APromotionIsWithdrawnOnlyAfterEveryMemberHasStopped)
+{
+    promoteWest(true);
+    EXPECT_EQ(siteStepsOf(prepare(SiteWithdrawWorkflow(), west).plan), "site-role");
+    setState(west, {{"generation", 5}, {"alone", true}, {"withdrawable", true}});
+    const Prepared withdrawal = prepare(SiteWithdrawWorkflow(), west);
+    EXPECT_EQ(siteStepsOf(withdrawal.plan), "pg4/check pg5/stop pg4/stop pg4/withdraw");
+    EXPECT_TRUE(waitsFor(withdrawal.plan, "pg4/withdraw", "pg5/stop"));
+    EXPECT_EQ(withdrawal.forecast.peril.losses.size(), 1U);
+    facts.remove("pg5");
+    EXPECT_EQ(siteStepsOf(prepare(SiteWithdrawWorkflow(), west).plan), "host-unreadable");
+}
+
+TEST_F(Sites, AWithdrawnSiteIsRebuiltAlthoughItsPatroniIsStopped)
+{
+    for (const char *member : {"pg4", "pg5"}) {
+        HostFacts &host = facts[member];
+        host.patroni = host.patroniCluster = host.patroniConfig = std::nullopt;
+        host.control.first().state = "shut down";
+    }
+    EXPECT_EQ(siteStepsOf(rejoin(west).plan), "site-role");
+    report(west, {{"detached", "withdrawn"}});
+    EXPECT_THAT(siteStepsOf(rejoin(west).plan), EndsWith("forget"));
+}
+
 TEST_F(Sites, TheCurrentPrimarySiteIsNeverRebuilt)
 {
     EXPECT_EQ(siteStepsOf(rejoin(east).plan), "site-role");

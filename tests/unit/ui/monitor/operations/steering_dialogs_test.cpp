@@ -59,6 +59,19 @@ TEST_F(Monitor, ThePromisedEndOfAPauseOutlivesItsWindow)
     EXPECT_FALSE(third.resumesAt().isValid()) << "somebody has resumed it, or let it be";
 }
 
+TEST_F(Monitor, APauseDoesNotEndByItselfWhileASecondMemberAcceptsWrites)
+{
+    sample_.pause();
+    sample_.host("pg2").patroni =
+        QJsonObject{{"state", "running"}, {"role", "primary"}, {"xlog", QJsonObject{{"location", 1}}}};
+    show();
+    ui::PauseKeeper keeper(*workspace_);
+    QString told;
+    QObject::connect(&keeper, &ui::PauseKeeper::resumed, [&](const QString &text) { told = text; });
+    keeper.resumeNow();
+    EXPECT_TRUE(told.contains("pg2")) << told.toStdString();
+}
+
 TEST_F(Monitor, ASwitchoverNeedsACandidateThatStaysFit)
 {
     show();

@@ -332,8 +332,11 @@ TEST_F(Picture, AProblemIsRaisedOnceAndNotAtTheFirstLook)
         if (sample.when >= later.when)
             look.push_back(sample);
     }
-    for (int i = 0; i < 3; ++i)
+    for (int i = 0; i < 4; ++i) {
         samples.insert(samples.end(), look.begin(), look.end());
+        for (HostSample &sample : look)
+            sample.when += 7000;
+    }
     workspace_->monitor.replay(project_, samples);
     int leaderless = 0;
     for (const QList<QVariant> &call : raised)

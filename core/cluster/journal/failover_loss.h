@@ -1,0 +1,37 @@
+#pragma once
+
+#include "core/cluster/journal/events.h"
+#include "core/facts/facts.h"
+
+namespace howdah {
+
+struct LostTransaction {
+    qint64 id = 0;
+    QDateTime committed;
+    QStringList tables;
+};
+
+/// What the leader of a timeline had committed after its end, as its member check has found (howdah/member/losses.py).
+struct FailoverLoss {
+    QString member{}; ///< "" = no member has a report
+    QString
+        unknown{}; ///< why: "no-report", "space", "rewound", "incomplete" or "asynchronous-commit"; "" = it is known
+    qint64 count = 0;
+    QStringList tables{};
+    std::vector<LostTransaction> transactions{}; ///< at least the first and the last
+};
+
+/// Absent for a timeline that a restore has ended. All transactions are listed if the facts have MemberCheckNames::lossesFile(). Pure.
+[[nodiscard]] std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluster,
+                                                 const ClusterFacts &facts);
+
+[[nodiscard]] QString lossHeadline(const FailoverLoss &loss);
+/// The evidence, the transactions, or why they are unknown.
+[[nodiscard]] QString lossDetail(const FailoverLoss &loss);
+[[nodiscard]] QJsonObject toJson(const FailoverLoss &loss);
+
+/// One for each timeline in Patroni's history that a promotion has ended.
+[[nodiscard]] std::vector<ClusterEvent> lossEvents(const QJsonArray &history, const QString &cluster,
+                                                   const ClusterFacts &facts);
+
+} // namespace howdah

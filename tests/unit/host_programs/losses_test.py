@@ -1,0 +1,83 @@
+"""What a former leader had committed after a promotion, from real WAL."""
+
+import pytest
+
+from conftest import Member, call
+from howdah.member import final_wal
+from howdah.member.backlog import Wal
+from howdah.member.losses import update_reports
+
+INSERT = "INSERT INTO rows VALUES (repeat(md5(random()::text), 200)) RETURNING txid_current();\n"
+
+
+class Pair:
+    def __init__(self, leader):
+        self.old = leader
+        leader.sql("CREATE DATABASE app")
+        leader.sql("CREATE TABLE rows (text text); CREATE TABLE other (n int)", "app")
+        leader.back_up()
+        call("touch", leader.home / "backup/standby.signal")
+        self.new = Member(leader.home.with_name("new"), leader.home / "backup", f"primary_conninfo = 'host={leader.home}'")
+        self.wal = Wal("demo", str(leader.data))
+
+    def promote(self):
+        self.new.await_value(f"SELECT pg_last_wal_replay_lsn() >= '{self.old.sql('SELECT pg_current_wal_flush_lsn()')}'", "t")
+        self.new.sql("SELECT pg_promote(); CHECKPOINT")
+
+    def reports(self):
+        """The old leader's WAL is gone, and it has the new history."""
+        final_wal.copy_final_wal(self.wal, 1, 1.0)
+        call("sh", "-c", f"rm {self.wal.directory}/0*; cp {self.new.data}/pg_wal/*.history {self.wal.directory}")
+        return update_reports(self.wal, lambda database, statement: self.new.sql(statement, database))
+
+
+@pytest.fixture
+def pair(start_member):
+    pair = Pair(start_member("max_prepared_transactions = 2\nautovacuum = off"))
+    yield pair
+    pair.new.stop("immediate")
+
+
+def test_every_lost_transaction_is_listed_and_none_that_survived(pair):
+    pair.old.sql(INSERT * 50 + "BEGIN; INSERT INTO other VALUES (1); PREPARE TRANSACTION 'early'", "app")
+    early = pair.old.sql("SELECT transaction FROM pg_prepared_xacts")
+    pair.promote()
+    lost = pair.old.sql((INSERT * 25 + "SELECT FROM pg_switch_wal();") * 4, "app").split()
+    nested = pair.old.sql("BEGIN; SAVEPOINT s; INSERT INTO other VALUES (2); SELECT txid_current(); COMMIT", "app")
+    pair.old.sql("COMMIT PREPARED 'early'; BEGIN;" + INSERT + "ROLLBACK", "app")
+    pair.old.stop("immediate")
+    (report,) = pair.reports()
+    tables = {str(each["xid"]): each["tables"] for each in report.transactions}
+    assert (report.unknown, report.lost) == ("", 102)
+    assert tables == {xid: ["app: rows"] for xid in lost} | {nested: ["app: other"], early: ["app: other"]}
+
+
+def test_a_switchover_loses_nothing_and_keeps_no_wal(pair):
+    pair.old.sql(INSERT * 5, "app")
+    pair.old.stop()
+    pair.new.sql("SELECT pg_promote()")
+    assert [(report.unknown, report.lost) for report in pair.reports()] == [("", 0)]
+    assert not list(pair.old.home.glob("wal_transfer_demo/final-*/0*"))
+
+
+@pytest.mark.parametrize("cause", ["incomplete", "space", "rewound", "asynchronous-commit"])
+def test_without_proof_the_result_is_unknown(pair, monkeypatch, cause):
+    pair.promote()
+    pair.old.sql("SELECT pg_logical_emit_message(false, '', ''); SELECT pg_switch_wal();" * 4)
+    pair.old.stop("immediate")
+    if cause == "incomplete":
+        monkeypatch.setattr(final_wal, "MAX_BYTES", 2 << 20)
+    elif cause == "space":
+        monkeypatch.setattr(final_wal, "MAX_BYTES", 1 << 60)
+    elif cause == "rewound":
+        (pair.old.data / "backup_label").touch()
+    else:
+        pair.new.sql("ALTER SYSTEM SET synchronous_commit = off; SELECT pg_reload_conf()")
+        pair.new.await_value("SHOW synchronous_commit", "off")
+    assert [report.unknown for report in pair.reports()] == [cause]
+
+
+def test_a_copy_of_a_timeline_that_has_continued_is_removed(pair):
+    final_wal.copy_final_wal(pair.wal, 1, 1.0)
+    update_reports(pair.wal, lambda _, statement: pair.new.sql(statement) == "t")
+    assert not list(pair.old.home.glob("wal_transfer_demo/final-*"))

@@ -1,0 +1,62 @@
+"""What release 5e7c190b has stored on a member. See tests/cases/promises/README.md."""
+
+import hashlib
+import json
+import os
+import pathlib
+import tarfile
+from unittest import mock
+
+from howdah.member.backlog import Wal, archive_backlog, waiting_in
+from howdah.member.check import MemberCheck
+from howdah.member.evidence import Activity, Evidence
+from howdah.member.fence import Fence
+from howdah.member.settings import read_settings
+from howdah.site.state import Peer, followed_hosts, is_promoted_by_hand, is_standby, is_superseded, state_of
+
+STORED = pathlib.Path(__file__).parents[2] / "cases/promises/stored/5e7c190b"
+
+
+def stored(name):
+    return json.loads((STORED / name).read_text())
+
+
+def test_a_member_check_keeps_the_state_of_its_fence_and_backlog(tmp_path):
+    settings = read_settings(STORED / "member-check.conf")._replace(state_directory=str(tmp_path))
+    assert (settings.member, settings.self_fencing, list(settings.peer.members)) == ("pg1", True, ["pg4"])
+    for name, key in (("state-after-fence.json", "fence"), ("state-with-backlog.json", "backlog")):
+        (tmp_path / "state.json").write_text((STORED / name).read_text())
+        MemberCheck(settings).write_state()
+        assert json.loads((tmp_path / "state.json").read_text())[key] == stored(name)[key] != {}
+
+
+def test_the_record_of_a_fence_outlasts_a_reboot():
+    record, evidence = stored("member-check-record.json"), Evidence(0)
+    evidence.add_sample(Activity(standby=True), 0)
+    fence = Fence(read_settings(STORED / "member-check.conf"), evidence, {})
+    fence.etcd = mock.Mock(below=lambda _: {"pg1": record})
+    fence.publish()
+    key, text = fence.etcd.put.call_args.args
+    assert key == "/howdah/east/member-check/pg1"
+    assert json.loads(text) | {"time": record["time"]} == record
+
+
+def test_the_sites_keep_their_roles():
+    primary, standby = stored("primary-site.json"), stored("standby-site.json")
+    assert (is_standby(primary), is_promoted_by_hand(primary), len(followed_hosts(standby))) == (False, False, 3)
+    assert state_of(primary).generation == state_of(standby).generation == 1798883545
+    assert not is_superseded(primary, Peer({}, "", standby))
+
+
+def test_the_backlog_is_archived_unchanged(tmp_path, monkeypatch):
+    with tarfile.open(STORED / "wal-backlog.tar.gz") as archive:
+        archive.extractall(tmp_path)
+    (tmp_path / "pgbackrest").write_text('#!/bin/bash\nsha1sum <"${*: -1}" >>"$0.pushed"\n')
+    (tmp_path / "pgbackrest").chmod(0o755)
+    monkeypatch.setenv("PATH", f"{tmp_path}:{os.environ['PATH']}")
+    files = sorted(tmp_path.glob("wal_transfer_east/backlog-*/*"))
+    checksums = [hashlib.sha1(file.read_bytes()).hexdigest() for file in files]
+    wal = Wal("east", f"{tmp_path}/data_east")
+    archive_backlog(wal)
+    assert (tmp_path / "pgbackrest.pushed").read_text().split()[::2] == checksums
+    assert (len(checksums), waiting_in(wal.backlog)) == (4, [])
