@@ -335,6 +335,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     if (runsSql)
         planTablespaces(context, builder);
     planHaproxy(context, builder);
+    planReloadWatch(context, builder);
     planBackups(context, builder);
     planVirtualIp(context, builder);
     planRepositoryAccess(context, builder);

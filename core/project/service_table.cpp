@@ -28,6 +28,11 @@ template <QString (MonitoringNames::*unit)() const> QStringList monitoringUnitFi
     return {ClusterPaths::unitFile(monitoringUnit<unit>(project).first())};
 }
 
+QString reloadWatchUnit(const Project &project)
+{
+    return QStringLiteral("reload_watch_%1.service").arg(project.cluster);
+}
+
 } // namespace
 
 // Members connect to the client ports of the load balancers to verify a deployment.
@@ -178,6 +183,18 @@ const std::vector<ClusterService> &clusterServices()
              "howdah::Plan",
              "A hang of this member is not detected, and the member neither fences itself nor ends a fence."),
          .ownTasks = {Remove}},
+        {.id = ServiceId::ReloadWatch,
+         .name = "reload-watch",
+         .title = QT_TRANSLATE_NOOP("howdah::Plan", "HAProxy reload watch"),
+         .runsOn = [](const Project &p, const Host &host) { return host.has(Role::Haproxy) && !p.isForeign(); },
+         .units = [](const Project &p) { return QStringList{reloadWatchUnit(p)}; },
+         .files =
+             [](const Project &p) {
+                 return QStringList{QStringLiteral("/usr/local/lib/howdah/reload-watch-") + p.cluster,
+                                    ClusterPaths::unitFile(reloadWatchUnit(p))};
+             },
+         .whileStopped = QT_TRANSLATE_NOOP(
+             "howdah::Plan", "Sessions that were opened before a reload of HAProxy do not follow a failover.")},
         {.id = ServiceId::NodeExporter,
          .name = "node-exporter",
          .title = "node_exporter",

@@ -15,6 +15,7 @@ enum class ServiceId {
     PgBouncer,
     Keepalived,
     MemberCheck,
+    ReloadWatch,
     NodeExporter,
     Alertmanager,
     Prometheus

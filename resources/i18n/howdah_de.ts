@@ -1741,20 +1741,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Split-Brain: %1 nimmt Schreibzugriffe an, obwohl %2 der Leader ist.</translation>
     </message>
     <message>
-        <source>Patroni on this member is hung and has not demoted PostgreSQL; writes to it will be lost when it rejoins as a replica</source>
-        <translation>Patroni auf diesem Mitglied hängt und hat PostgreSQL nicht herabgestuft; dort geschriebene Daten gehen verloren, wenn es als Replikat wieder beitritt</translation>
-    </message>
-    <message>
-        <source>Patroni on this member is not running and has not demoted PostgreSQL; writes to it will be lost when it rejoins as a replica</source>
-        <translation>Patroni auf diesem Mitglied läuft nicht und hat PostgreSQL nicht herabgestuft; dort geschriebene Daten gehen verloren, wenn es als Replikat wieder beitritt</translation>
-    </message>
-    <message>
         <source>Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not changed; save any rows that exist only there before you start it again.</source>
         <translation>Stoppen Sie das Mitglied jetzt: howdahctl stop PROJECT %1 patroni. Seine Daten werden nicht geändert; sichern Sie alle Zeilen, die nur dort existieren, bevor Sie es wieder starten.</translation>
-    </message>
-    <message>
-        <source>Block client access to the member and save the data written to it. Then run howdahctl start PROJECT %1 patroni to make it a replica.</source>
-        <translation>Sperren Sie den Client-Zugriff auf das Mitglied und sichern Sie die dort geschriebenen Daten. Führen Sie dann howdahctl start PROJECT %1 patroni aus, um es zum Replikat zu machen.</translation>
     </message>
     <message>
         <source>%1 is retaining WAL for a logical replication slot: %2.</source>
@@ -3203,6 +3191,34 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Keep clients away from %1, which has old data. Make it the standby site again with howdahctl site PROJECT rejoin.</source>
         <translation>Halten Sie Clients von %1 fern, der alte Daten hat. Machen Sie ihn mit howdahctl site PROJECT rejoin wieder zum Standby-Standort.</translation>
     </message>
+    <message>
+        <source>Patroni on this member has not demoted PostgreSQL yet</source>
+        <translation>Patroni auf diesem Mitglied hat PostgreSQL noch nicht herabgestuft</translation>
+    </message>
+    <message>
+        <source>Patroni on this member is hung and has not demoted PostgreSQL</source>
+        <translation>Patroni auf diesem Mitglied hängt und hat PostgreSQL nicht herabgestuft</translation>
+    </message>
+    <message>
+        <source>Patroni on this member is not running and has not demoted PostgreSQL</source>
+        <translation>Patroni läuft auf diesem Mitglied nicht und hat PostgreSQL nicht herabgestuft</translation>
+    </message>
+    <message>
+        <source>Patroni does not demote a primary while the cluster is paused</source>
+        <translation>Patroni stuft keinen Primärserver herab, solange der Cluster pausiert ist</translation>
+    </message>
+    <message>
+        <source>Split-brain: %1 is accepting writes, and so is another member.</source>
+        <translation>Split-Brain: %1 nimmt Schreibzugriffe an, ein anderes Mitglied ebenfalls.</translation>
+    </message>
+    <message>
+        <source>The disk of %1 on %2 has failed.</source>
+        <translation>Die Festplatte von %1 auf %2 ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Stop the member with howdahctl stop PROJECT %1 patroni, and read the kernel log. Unmount %2 and repair it, then run howdahctl start PROJECT %1 patroni. If the disk is lost, replace it and deploy.</source>
+        <translation>Stoppen Sie das Mitglied mit howdahctl stop PROJECT %1 patroni und lesen Sie das Kernel-Log. Hängen Sie %2 aus, reparieren Sie es und führen Sie dann howdahctl start PROJECT %1 patroni aus. Ist die Festplatte verloren, ersetzen Sie sie und stellen Sie erneut bereit.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -3839,6 +3855,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Rebuild of the standby site</source>
         <translation>Neuaufbau des Standby-Standorts</translation>
+    </message>
+    <message>
+        <source>Withdrawal of the promotion</source>
+        <translation>Rücknahme der Beförderung</translation>
     </message>
 </context>
 <context>
@@ -5595,6 +5615,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Restore the connection to the other site, or use howdahctl site PROJECT release.</source>
         <translation>Stellen Sie die Verbindung zum anderen Standort wieder her, oder verwenden Sie howdahctl site PROJECT release.</translation>
     </message>
+    <message>
+        <source>%1 was not promoted without the other site, or that site has been fenced</source>
+        <translation>%1 wurde nicht ohne den anderen Standort befördert, oder dieser wurde isoliert</translation>
+    </message>
+    <message>
+        <source>Check both sites with howdahctl status.</source>
+        <translation>Prüfen Sie beide Standorte mit howdahctl status.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::EarlierText</name>
@@ -5648,6 +5676,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>%1; requested by %2</source>
         <translation>%1; angefordert von %2</translation>
+    </message>
+    <message>
+        <source>resolved</source>
+        <translation>behoben</translation>
     </message>
 </context>
 <context>
@@ -5994,6 +6026,57 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>In that database, run: REINDEX DATABASE CONCURRENTLY %1; %2.</source>
         <translation>Führen Sie in dieser Datenbank Folgendes aus: REINDEX DATABASE CONCURRENTLY %1; %2.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::FailoverLoss</name>
+    <message>
+        <source>the former leader has not rejoined, cannot be reached, or has kept no copy of its last WAL</source>
+        <translation>der frühere Leader ist nicht wieder beigetreten, ist nicht erreichbar oder hat keine Kopie seines letzten WAL</translation>
+    </message>
+    <message>
+        <source>%1 had too little disk space to keep its last WAL</source>
+        <translation>%1 hatte zu wenig Speicherplatz, um sein letztes WAL aufzubewahren</translation>
+    </message>
+    <message>
+        <source>%1 was rewound before its last WAL was copied</source>
+        <translation>%1 wurde zurückgespult, bevor sein letztes WAL kopiert war</translation>
+    </message>
+    <message>
+        <source>with synchronous_commit = off, %1 may have acknowledged commits that never reached its disk</source>
+        <translation>mit synchronous_commit = off kann %1 Commits bestätigt haben, die seine Festplatte nie erreicht haben</translation>
+    </message>
+    <message>
+        <source>the copy of the last WAL of %1 is incomplete</source>
+        <translation>die Kopie des letzten WAL von %1 ist unvollständig</translation>
+    </message>
+    <message>
+        <source>it is unknown whether transactions were lost</source>
+        <translation>ob Transaktionen verloren gingen, ist unbekannt</translation>
+    </message>
+    <message>
+        <source>nothing was lost</source>
+        <translation>nichts ging verloren</translation>
+    </message>
+    <message>
+        <source>transactions lost: %1</source>
+        <translation>verlorene Transaktionen: %1</translation>
+    </message>
+    <message>
+        <source>the WAL of %1 has no commit that the new leader lacks</source>
+        <translation>das WAL von %1 enthält keinen Commit, der dem neuen Leader fehlt</translation>
+    </message>
+    <message>
+        <source>committed only on %1, from %2 (ID %3) to %4 (ID %5); tables: %6</source>
+        <translation>nur auf %1 festgeschrieben, von %2 (ID %3) bis %4 (ID %5); Tabellen: %6</translation>
+    </message>
+    <message>
+        <source>none found</source>
+        <translation>keine gefunden</translation>
+    </message>
+    <message>
+        <source>timeline %1 ended: %2</source>
+        <translation>Zeitleiste %1 endete: %2</translation>
     </message>
 </context>
 <context>
@@ -9758,6 +9841,34 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>it would discard its data after the recovery target</source>
         <translation>er würde seine Daten nach dem Wiederherstellungsziel verwerfen</translation>
     </message>
+    <message>
+        <source>%1 still accepts writes, and Patroni will not demote it. Stop PostgreSQL there first.</source>
+        <translation>%1 nimmt noch Schreibzugriffe an, und Patroni wird es nicht herabstufen. Stoppen Sie dort zuerst PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>The cluster is paused, so the old leader does not demote itself. If it is still running, it accepts writes until you stop it, and they are discarded when you resume.</source>
+        <translation>Der Cluster ist pausiert, daher stuft sich der alte Leader nicht herab. Falls er noch läuft, nimmt er Schreibzugriffe an, bis Sie ihn stoppen; beim Fortsetzen werden sie verworfen.</translation>
+    </message>
+    <message>
+        <source>the transactions that only %1 has</source>
+        <translation>die Transaktionen, die nur %1 hat</translation>
+    </message>
+    <message>
+        <source>%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep its data, stop it first: howdahctl stop PROJECT %1 patroni.</source>
+        <translation>%1 nimmt Schreibzugriffe an, obwohl es nicht der Leader ist, und Patroni wird es zurückspulen. Um seine Daten zu behalten, stoppen Sie es zuerst: howdahctl stop PROJECT %1 patroni.</translation>
+    </message>
+    <message>
+        <source>%1 cannot be checked. If it is running as a primary, the commits that only it has are discarded when it rejoins.</source>
+        <translation>%1 kann nicht geprüft werden. Falls es als Primärserver läuft, werden die Commits, die nur dort vorliegen, beim Wiederbeitritt verworfen.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 is shut down, so it accepts no more writes. Its data is not changed.</source>
+        <translation>PostgreSQL auf %1 wird heruntergefahren und nimmt keine Schreibzugriffe mehr an. Seine Daten bleiben unverändert.</translation>
+    </message>
+    <message>
+        <source>When it rejoins as a replica, the commits that only %1 has are discarded.</source>
+        <translation>Beim Wiederbeitritt als Replikat werden die Commits verworfen, die nur %1 hat.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -12526,6 +12637,18 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>show the logs of Patroni and pgBackRest</source>
         <translation>Protokolle von Patroni und pgBackRest anzeigen</translation>
+    </message>
+    <message>
+        <source>Set up the HAProxy reload watch</source>
+        <translation>HAProxy-Reload-Überwachung einrichten</translation>
+    </message>
+    <message>
+        <source>HAProxy reload watch</source>
+        <translation>HAProxy-Reload-Überwachung</translation>
+    </message>
+    <message>
+        <source>Sessions that were opened before a reload of HAProxy do not follow a failover.</source>
+        <translation>Sitzungen, die vor einem Neuladen von HAProxy geöffnet wurden, folgen keinem Failover.</translation>
     </message>
 </context>
 <context>
@@ -20233,6 +20356,58 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Your secrets lack the current passwords of these roles: %1. If PostgreSQL on %2 does not respond, rotate them after the rollback.</source>
         <translation>In Ihren Secrets fehlen die aktuellen Passwörter dieser Rollen: %1. Wenn PostgreSQL auf %2 nicht antwortet, wechseln Sie sie nach dem Rollback.</translation>
+    </message>
+    <message>
+        <source>cannot withdraw the promotion of %1, because these members cannot be stopped: %2</source>
+        <translation>die Beförderung von %1 kann nicht zurückgenommen werden, weil sich diese Mitglieder nicht stoppen lassen: %2</translation>
+    </message>
+    <message>
+        <source>Keep the link between the sites down, and try again when Howdah can reach every member.</source>
+        <translation>Lassen Sie die Verbindung zwischen den Standorten getrennt und versuchen Sie es erneut, wenn Howdah jedes Mitglied erreicht.</translation>
+    </message>
+    <message>
+        <source>%1 has no promotion that can be withdrawn: it was not promoted without %2, or that site has been fenced</source>
+        <translation>%1 hat keine Beförderung, die sich zurücknehmen lässt: Es wurde nicht ohne %2 befördert, oder jener Standort wurde isoliert</translation>
+    </message>
+    <message>
+        <source>Check both sites with howdahctl status.</source>
+        <translation>Prüfen Sie beide Standorte mit howdahctl status.</translation>
+    </message>
+    <message>
+        <source>Check that the promotion can be withdrawn</source>
+        <translation>Prüfen, ob sich die Beförderung zurücknehmen lässt</translation>
+    </message>
+    <message>
+        <source>every transaction that %1 has committed since its promotion; only its stopped members keep them</source>
+        <translation>alle Transaktionen, die %1 seit seiner Beförderung festgeschrieben hat; nur seine gestoppten Mitglieder behalten sie</translation>
+    </message>
+    <message>
+        <source>Stop %1, and keep its data</source>
+        <translation>%1 stoppen und seine Daten behalten</translation>
+    </message>
+    <message>
+        <source>Record that the site is no longer promoted</source>
+        <translation>Vermerken, dass der Standort nicht mehr befördert ist</translation>
+    </message>
+    <message>
+        <source>Withdraw the promotion of %1</source>
+        <translation>Beförderung von %1 zurücknehmen</translation>
+    </message>
+    <message>
+        <source>%1 serves no clients until it is rebuilt</source>
+        <translation>%1 bedient keine Clients, bis es neu aufgebaut ist</translation>
+    </message>
+    <message>
+        <source>%1 is not fenced when the link returns. Then rebuild this site with howdahctl site PROJECT rejoin.</source>
+        <translation>%1 wird nicht isoliert, wenn die Verbindung zurückkehrt. Bauen Sie diesen Standort dann mit howdahctl site PROJECT rejoin neu auf.</translation>
+    </message>
+    <message>
+        <source>Keep the link down until this has finished. If %1 is already fenced, it stays fenced, and no site accepts writes until you promote one.</source>
+        <translation>Lassen Sie die Verbindung bis zum Abschluss getrennt. Ist %1 bereits isoliert, bleibt es isoliert, und kein Standort nimmt Schreibzugriffe an, bis Sie einen befördern.</translation>
+    </message>
+    <message>
+        <source>the promotion of %1 is withdrawn, and the link can be restored</source>
+        <translation>die Beförderung von %1 ist zurückgenommen, und die Verbindung kann wiederhergestellt werden</translation>
     </message>
 </context>
 <context>
@@ -29530,6 +29705,13 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::PauseKeeper</name>
+    <message>
+        <source>not done, because it would discard the commits of %1, which also accepts writes</source>
+        <translation>nicht ausgeführt, weil dabei die Commits von %1 verworfen würden, das ebenfalls Schreibzugriffe annimmt</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::PlanDialog</name>
     <message>
         <source>cannot be canceled</source>
@@ -32838,6 +33020,10 @@ Nicht enthalten: %2.</translation>
         <source>Review this site</source>
         <translation>Diesen Standort überprüfen</translation>
     </message>
+    <message>
+        <source>&amp;Withdraw the promotion…</source>
+        <translation>Beförderung &amp;zurücknehmen…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::SiteRoleDialog</name>
@@ -32880,6 +33066,14 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Delete this site’s data instead of keeping it</source>
         <translation>&amp;Daten dieses Standorts löschen, statt sie aufzubewahren</translation>
+    </message>
+    <message>
+        <source>Withdraw the promotion</source>
+        <translation>Beförderung zurücknehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Withdraw</source>
+        <translation>&amp;Zurücknehmen</translation>
     </message>
 </context>
 <context>
@@ -33460,6 +33654,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Switch sites</source>
         <translation>Standorte wechseln</translation>
+    </message>
+    <message>
+        <source>Withdraw the promotion</source>
+        <translation>Beförderung zurücknehmen</translation>
     </message>
 </context>
 <context>

@@ -35,6 +35,8 @@ struct Words {
 
 [[nodiscard]] OperationForecast forecastOf(const ServiceOrder &order, const Project &project,
                                            const ClusterStatus &status);
+[[nodiscard]] OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus &status);
+[[nodiscard]] OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatus &status);
 /// Does the service that the order is about do its work?
 [[nodiscard]] bool isServing(const ServiceOrder &order, const ClusterStatus &status);
 

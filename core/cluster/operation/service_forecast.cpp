@@ -138,8 +138,11 @@ bool isServing(const ServiceOrder &order, const ClusterStatus &status)
     switch (order.service) {
     case ServiceId::Patroni: {
         const MemberStatus *member = memberOf(status, order.host);
-        // Where Patroni is gone, PostgreSQL may go on without it.
-        return member != nullptr && (servesIn(member->state) || (!order.start && member->takesWrites));
+        if (member == nullptr)
+            return false;
+        // The state in the DCS can outlast Patroni by ttl seconds, and PostgreSQL can run without it.
+        return order.start ? servesIn(member->state) && member->patroniAnswers
+                           : servesIn(member->state) || member->takesWrites;
     }
     case ServiceId::Etcd: {
         const EtcdVoterStatus *voter = voterOn(status, order.host);

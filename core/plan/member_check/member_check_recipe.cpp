@@ -2,7 +2,7 @@
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/recipes.h"
-#include "core/plan/recipes/unread_settings.h"
+#include "core/plan/recipes/service_recipe.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/site/peer_site.h"
@@ -10,7 +10,6 @@
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
-#include "core/resource/service.h"
 #include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 
@@ -93,17 +92,7 @@ void planMemberCheck(const PlanContext &context, const Host &host, PlanBuilder &
     files.files.push_back({names.settingsFile(), Secret(memberCheckSettings(context, host))});
     files.files.push_back({ClusterPaths::unitFile(names.unit()),
                            Secret(renderTemplate(QStringLiteral("member_check_CLUSTER.service"), values))});
-    UnreadSettings unread(facts, names.unit());
-    unread.expect(step, std::holds_alternative<Change>(files.check(facts)));
-    const bool isWritten = step.add(files);
-    Check service = Service{names.unit(), unread.any() ? OnChange::Restart : OnChange::Nothing, isWritten}.check(facts);
-    if (auto *change = std::get_if<Change>(&service)) {
-        change->restarts.clear(); // no client notices it
-        step.addChange(*change);
-    } else if (const auto *blocked = std::get_if<Blocked>(&service)) {
-        step.refuse(blocked->error);
-    }
-    unread.settle(step);
+    runBackgroundService(names.unit(), files, facts, step);
     if (const QString former = MemberCheckNames::formerModuleDirectory; facts.file(former).kind == FileKind::Directory)
         step.add(Act::always(PlanText::tr("Remove %1").arg(former),
                              {Command::program({QStringLiteral("rm"), QStringLiteral("-rf"), former})}));

@@ -33,6 +33,7 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan);      ///< <hos
 void planOwnSettings(const PlanContext &context, PlanBuilder &plan);   ///< <host>/own-settings
 void planLostSlots(const PlanContext &context, PlanBuilder &plan);     ///< <host>/lost-slots
 void planHaproxy(const PlanContext &context, PlanBuilder &plan);       ///< <host>/haproxy
+void planReloadWatch(const PlanContext &context, PlanBuilder &plan);   ///< <host>/reload-watch
 
 void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan); ///< <host>/repository-access
 void planRestoreTests(const PlanContext &context, PlanBuilder &plan);     ///< <host>/restore-test

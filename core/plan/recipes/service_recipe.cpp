@@ -4,6 +4,7 @@
 #include "core/plan/recipes/unread_settings.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"
+#include "core/resource/service.h"
 #include "core/tools/host_script.h"
 
 namespace howdah {
@@ -39,6 +40,21 @@ void askForServices(const Project &project, const Host &host, FactRequest &reque
 bool isServiceInstalled(ServiceId id, const Project &project, const HostFacts &facts)
 {
     return originals::hasHeader(facts.file(clusterService(id).files(project).last()));
+}
+
+void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step)
+{
+    UnreadSettings unread(facts, unit);
+    unread.expect(step, std::holds_alternative<Change>(files.check(facts)));
+    const bool isWritten = step.add(files);
+    Check service = Service{unit, unread.any() ? OnChange::Restart : OnChange::Nothing, isWritten}.check(facts);
+    if (auto *change = std::get_if<Change>(&service)) {
+        change->restarts.clear();
+        step.addChange(*change);
+    } else if (const auto *blocked = std::get_if<Blocked>(&service)) {
+        step.refuse(blocked->error);
+    }
+    unread.settle(step);
 }
 
 // The file by which the next plan finds an interrupted removal goes last.

@@ -2,6 +2,7 @@
 
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
+#include "core/resource/files.h"
 
 namespace howdah {
 
@@ -11,6 +12,9 @@ namespace howdah {
 void askForServices(const Project &project, const Host &host, FactRequest &request);
 
 [[nodiscard]] bool isServiceInstalled(ServiceId id, const Project &project, const HostFacts &facts);
+
+/// Writes the files, and starts or restarts the unit. It is for a service whose restart no client notices.
+void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step);
 
 /// Stops the service and removes its files, if the host has it. Its packages and its system account stay.
 void removeService(ServiceId id, const Project &project, const HostFacts &facts, StepBuilder &step);

@@ -74,7 +74,7 @@ check_earlier_sites() {
     pgbackrest_on_pg1 --no-archive-async archive-get "${backlog_segment##*/}" /tmp/segment || die "the archive lacks $backlog_segment"
     [[ $(as_root pg1 cat /tmp/segment | sha1sum) == "$backlog_checksum" ]] || die "the archived segment differs from $backlog_segment"
     [[ $(stored_state) == "$state_before" ]] || die "the stored state has changed from $state_before to $(stored_state)"
-    [[ $(as_reader 'select count(*), current_setting($$statement_timeout$$) from orders') == '1000|30s' ]] || die "the user bi cannot read"
+    [[ $(as_reader "select count(*), current_setting('statement_timeout') from orders") == '1000|30s' ]] || die "the user bi cannot read"
     ! as_reader 'set transaction_read_only = off; delete from orders' 2>/dev/null || die "the user bi can write"
     require_sites east west
 

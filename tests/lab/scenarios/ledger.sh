@@ -46,3 +46,6 @@ check_ledger() {
     await 60 "every member has the right rows: $(wc -l <"$work/ledger.acknowledged") acknowledged, $(wc -l <"$work/ledger.discarded") discarded" \
         members_have_ledger "$@"
 }
+
+# PYTHON: a condition on the last timeline in `history --losses`
+last_loss_is() { ctl history --losses -o json | tee "$work/losses.json" | json "(lambda loss: $1)(j[-1]) or sys.exit(str(j[-1])[:500])"; }

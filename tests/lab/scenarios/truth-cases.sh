@@ -41,9 +41,6 @@ case_data-disk-fails() {
     run start "$primary" patroni --yes
 }
 
-# PYTHON: a condition on the last timeline in `history --losses`
-last_loss_is() { ctl history --losses -o json | tee "$work/losses.json" | json "(lambda loss: $1)(j[-1]) or sys.exit(str(j[-1])[:500])"; }
-
 case_lost-commits() {
     local old=$primary others insert='insert into doomed values (1) returning txid_current();' lost
     mapfile -t others < <(printf '%s\n' "${members[@]}" | grep -vx "$primary")

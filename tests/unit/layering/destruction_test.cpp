@@ -137,6 +137,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
              "core/workflow/upgrade/scripts/swap_version.sh"),   // within an upgrade's own copy, and pgBackRest's spool
          QStringLiteral("core/programs/howdah/upgrade/copy.py"), // likewise
          QStringLiteral("core/workflow/site/site_rejoin.cpp"),   // only as the description of a command
+         QStringLiteral("core/plan/member_check/member_check_recipe.cpp"), // the programs of an earlier release
          QStringLiteral("core/tools/scripts/data_layout.sh")});
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
@@ -268,7 +269,10 @@ TEST(Destruction, DataGiveWayToARestoreInOnePlace)
 // The restore program removes only the directories of the copy that it is creating.
 TEST(Destruction, PythonRemovesDirectoriesInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(\brmtree\()"), {QStringLiteral("core/programs/howdah/server/layout.py")});
+    expectOnlyIn(QStringLiteral(R"(\brmtree\()"),
+                 {QStringLiteral("core/programs/howdah/server/layout.py"),
+                  QStringLiteral("core/programs/howdah/member/final_wal.py"), // only its own copies of WAL
+                  QStringLiteral("core/programs/howdah/member/losses.py")});
 }
 
 TEST(Destruction, TheExecutorAsksTheGuardBeforeAnyStep)

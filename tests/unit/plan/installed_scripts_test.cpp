@@ -62,8 +62,7 @@ TEST(InstalledScripts, TheMemberProgramsRunFromOneFile)
          {QStringList{"howdah.member.check", missing},
           {"howdah.site.control", missing, "check"},
           {"howdah.member.wal_transfer", "prod", "archive-push", missing + "/pg_wal/1"}}) {
-        const ScriptRun run =
-            runHere(Command::program(QStringList{"/usr/bin/python3", "-S", file.fileName()} + arguments), {});
+        const ScriptRun run = runHere(Command::program(QStringList{"python3", "-S", file.fileName()} + arguments), {});
         EXPECT_EQ(run.status, 1);
         EXPECT_TRUE(run.err.contains("[Errno 2]") && run.err.contains(missing.toUtf8())) << run.err.toStdString();
     }

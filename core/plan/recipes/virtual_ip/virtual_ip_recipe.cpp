@@ -37,7 +37,8 @@ TemplateValues keepalivedValues(const PlanContext &context, const Host &host, co
     std::vector<QMap<QString, QString>> poolers;
     for (const PoolerInstance &pooler : hasPooler(project) ? poolerInstances(project) : std::vector<PoolerInstance>()) {
         services << pooler.unit;
-        poolers.push_back({{QStringLiteral("directory"), pooler.socketDirectory}});
+        poolers.push_back({{QStringLiteral("directory"), pooler.socketDirectory},
+                           {QStringLiteral("port"), QString::number(pooler.port)}});
     }
     std::vector<QMap<QString, QString>> peers;
     const QMap<QString, InterfaceAddress> others = vrrpPeers(project, host, context.facts);

@@ -12,7 +12,7 @@ import re
 import subprocess
 import sys
 import time
-from typing import Any, Callable
+from typing import Any, Callable, Optional
 
 from howdah.member.probes import connect, postmaster_pid
 from howdah.member.processes import log
@@ -34,18 +34,16 @@ from howdah.site.state import (
 from howdah.site.store import Site
 from howdah.wal import parse_lsn
 
-NO_REACTION = "site-failed Patroni did not react; check its log"
-
 
 class Stop(Exception):
     """The code of a pattern in core/run/diagnosis, and its argument."""
 
 
-def wait_until(is_done: Callable[[], Any], seconds: float, failure: str) -> None:
+def wait_until(is_done: Callable[[], Any], seconds: float, failure: Optional[Stop] = None) -> None:
     deadline = time.monotonic() + seconds
     while not is_done():
         if time.monotonic() > deadline:
-            raise Stop(failure)
+            raise failure or Stop("site-failed Patroni did not react; check its log")
         time.sleep(0.1)
 
 
@@ -175,7 +173,7 @@ class Control(Site):
         if is_standby(self.edit(pause)):
             return
         self.wake_patroni()
-        wait_until(lambda: self.status().is_paused, 60, NO_REACTION)
+        wait_until(lambda: self.status().is_paused, 60)
         if postmaster_pid(self.settings):
             self.run_program("pg_ctl", "-D", self.settings.data, "stop", "--mode=fast", "--timeout=240")
         control = self.run_program("pg_controldata", "-D", self.settings.data)
@@ -202,7 +200,7 @@ class Control(Site):
                 "POST", "/restart", {"timeout": 300}
             )
         self.wake_all()
-        wait_until(lambda: self.cluster().leader, 300, NO_REACTION)
+        wait_until(lambda: self.cluster().leader, 300)
         self.resume()
         self.end_switch()
 
@@ -215,7 +213,7 @@ class Control(Site):
     def await_replay(self) -> None:
         """The position of the other site's shutdown checkpoint is on stdin."""
         end = int(sys.stdin.read())
-        wait_until(lambda: self.status().replayed_lsn > end, 60, "site-behind " + self.settings.member)
+        wait_until(lambda: self.status().replayed_lsn > end, 60, Stop("site-behind " + self.settings.member))
 
     def promote(self, mode: str = "") -> None:
         """The mode is "alone" after a disaster."""
@@ -233,7 +231,7 @@ class Control(Site):
         self.confirm()
         self.edit(change)
         self.wake_patroni()
-        wait_until(lambda: self.status().leads_as("primary"), 3600, NO_REACTION)
+        wait_until(lambda: self.status().leads_as("primary"), 3600)
         if mode == "alone":
             self.reset_passwords()
 
@@ -266,7 +264,9 @@ class Control(Site):
     def follow(self) -> None:
         """A logical slot would retain WAL here for ever, because its consumer has moved."""
         wait_until(
-            lambda: self.status().replication_state == "streaming", 180, "site-not-following " + self.settings.member
+            lambda: self.status().replication_state == "streaming",
+            180,
+            Stop("site-not-following " + self.settings.member),
         )
         self.execute(
             "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots "
@@ -283,7 +283,7 @@ class Control(Site):
         self.edit(lambda config: exclude_peer(config, self.peer_settings))
         self.wake_all()
         try:
-            wait_until(lambda: not followed_hosts(self.ask_peer(3).config), 20, "")
+            wait_until(lambda: not followed_hosts(self.ask_peer(3).config), 20)
         except Stop:
             log("%s has not confirmed that it is stopped, but it can no longer connect" % self.peer_settings.cluster)
 

@@ -141,7 +141,7 @@ TEST_F(EndpointAlerts, TheLogsIncludeTheirServices)
 {
     EXPECT_EQ(clusterUnits(cluster.project, cluster.project.hosts.back()),
               (QStringList{"haproxy.service", "pgbouncer_demo@primary.service", "pgbouncer_demo@replica.service",
-                           "keepalived_demo.service"}));
+                           "keepalived_demo.service", "reload_watch_demo.service"}));
 }
 
 } // namespace

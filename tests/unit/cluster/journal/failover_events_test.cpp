@@ -53,7 +53,7 @@ protected:
     LiveCluster cluster_;
     ProblemLog log_;
     EventSources sources_;
-    const Alert ahead_{AlertKind::Ahead, AlertLevel::Problem, "pg2", {}, "pg2 has diverged", {}, {}, {}, false};
+    const Alert ahead_{AlertKind::Ahead, AlertLevel::Problem, "pg2", "pg2", "pg2 has diverged", {}, {}, {}, false};
 };
 
 TEST_F(ProblemEvents, NeedASecondSample)

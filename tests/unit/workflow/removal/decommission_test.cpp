@@ -36,7 +36,7 @@ protected:
     void cleanUp(const QString &name)
     {
         HostFacts &host = cluster_.facts[name];
-        for (const QString &path : removedOn(name))
+        for (const QString &path : removedOn(name) + clusterService(ServiceId::ReloadWatch).files(cluster_.project))
             host.files.remove(path);
         host.files[removalNote("prod")].kind = FileKind::File;
         host.units.clear();
@@ -132,7 +132,8 @@ TEST_F(Decommission, leaves_the_services_of_others_alone)
         Secret(QByteArray("# HAProxy of cluster other. Written by Howdah.\n"));
     cluster_.facts["pg2"].files["/etc/default/etcd"].content = Secret(QByteArray("ETCD_NAME=kubernetes\n"));
     const Plan plan = prepared().plan;
-    EXPECT_EQ(summariesOf(plan, "lb1/stop-clients"), "Stop and disable haproxy_prod.service");
+    EXPECT_EQ(summariesOf(plan, "lb1/stop-clients"),
+              "Stop HAProxy reload watch and remove its files; Stop and disable haproxy_prod.service");
     EXPECT_FALSE(removedOn("lb1").contains("/etc/haproxy/haproxy.cfg"));
     EXPECT_THAT(summariesOf(plan, "pg2/decommission").toStdString(), Not(HasSubstr("etcd.service")));
     EXPECT_FALSE(removedOn("pg2").contains("/etc/default/etcd"));

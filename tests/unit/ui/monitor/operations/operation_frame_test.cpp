@@ -58,8 +58,8 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
             startedByEnter << name;
     });
     red.sort();
-    EXPECT_EQ(red.join(' ').toStdString(),
-              "drill failover failover-twelve recovery reinitialize-over restore site-promote upgrade-rollback");
+    EXPECT_EQ(red.join(' ').toStdString(), "drill failover failover-twelve recovery reinitialize-over restore "
+                                           "site-promote site-withdraw upgrade-rollback");
     startedByEnter.sort();
     EXPECT_EQ(startedByEnter.join(' ').toStdString(), "backup restore-test");
 }

@@ -255,7 +255,7 @@ TEST_F(Monitor, ServicesOfAHostAreOfferedByItsRoles)
     ui::ServiceDialog balancer(*workspace_, "lb1");
     balancer.setAttribute(Qt::WA_DeleteOnClose, false);
     balancer.show();
-    EXPECT_EQ(balancer.findChild<QComboBox *>()->count(), 1);
+    EXPECT_EQ(balancer.findChild<QComboBox *>()->count(), 2);
     EXPECT_TRUE(button(&balancer, "Stop")->isEnabled());
     EXPECT_FALSE(button(&balancer, "Stop")->isDefault()) << "it is the only one";
     ui::ServiceDialog member(*workspace_, "pg2");
