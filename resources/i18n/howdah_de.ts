@@ -5616,8 +5616,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Stellen Sie die Verbindung zum anderen Standort wieder her, oder verwenden Sie howdahctl site PROJECT release.</translation>
     </message>
     <message>
-        <source>%1 was not promoted without the other site, or that site has been fenced</source>
-        <translation>%1 wurde nicht ohne den anderen Standort befördert, oder dieser wurde isoliert</translation>
+        <source>%1 was not promoted without the other site, or the link to that site has returned</source>
+        <translation>%1 wurde nicht ohne den anderen Standort befördert, oder die Verbindung zu diesem ist zurückgekehrt</translation>
     </message>
     <message>
         <source>Check both sites with howdahctl status.</source>
@@ -6077,6 +6077,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>timeline %1 ended: %2</source>
         <translation>Zeitleiste %1 endete: %2</translation>
+    </message>
+    <message>
+        <source>a timeline was skipped, and another leader may have committed on it</source>
+        <translation>eine Zeitleiste wurde übersprungen, auf der ein anderer Leader Commits ausgeführt haben kann</translation>
     </message>
 </context>
 <context>

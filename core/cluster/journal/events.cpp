@@ -102,8 +102,11 @@ std::vector<TimelineEnd> timelineEnds(const QJsonArray &history)
         end.reason = line[2].toString();
         end.when = QDateTime::fromString(line[3].toString(), Qt::ISODateWithMs).toUTC();
         end.newLeader = line[4].toString();
-        if (end.timeline > 0)
-            ends.push_back(end);
+        if (end.timeline <= 0)
+            continue;
+        if (!ends.empty())
+            ends.back().next = end.timeline;
+        ends.push_back(end);
     }
     return ends;
 }

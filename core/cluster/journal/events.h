@@ -25,6 +25,7 @@ struct TimelineEnd {
     QString reason;
     QDateTime when;    ///< UTC; invalid = not kept
     QString newLeader; ///< "" = not kept
+    int next = 0;      ///< the timeline that follows; 0 = the current one
 };
 [[nodiscard]] std::vector<TimelineEnd> timelineEnds(const QJsonArray &history);
 

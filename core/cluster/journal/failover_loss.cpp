@@ -48,11 +48,23 @@ FailoverLoss reportedLoss(const QString &member, const QJsonValue &report)
     return loss;
 }
 
+int newestListedTimeline(const ClusterFacts &facts)
+{
+    int newest = 0;
+    for (const HostFacts &host : facts) {
+        for (const QJsonValue member : host.patroniCluster.value_or(QJsonObject()).value(u"members").toArray())
+            newest = std::max(newest, member[u"timeline"].toInt());
+    }
+    return newest;
+}
+
 QString whyLossIsUnknown(const FailoverLoss &loss)
 {
     if (loss.unknown == u"no-report")
         return LossWords::tr(
             "the former leader has not rejoined, cannot be reached, or has kept no copy of its last WAL");
+    if (loss.unknown == u"skipped-timeline")
+        return LossWords::tr("a timeline was skipped, and another leader may have committed on it");
     if (loss.unknown == u"space")
         return LossWords::tr("%1 had too little disk space to keep its last WAL").arg(loss.member);
     if (loss.unknown == u"rewound")
@@ -72,8 +84,13 @@ std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluste
         return std::nullopt;
     for (const auto &[member, host] : facts.asKeyValueRange()) {
         for (const QJsonValue report : lossReports({cluster}, host)) {
-            if (report[u"timeline"].toInt() == end.timeline && report[u"fork"].toInteger() == end.position)
-                return reportedLoss(member, report);
+            if (report[u"timeline"].toInt() != end.timeline || report[u"fork"].toInteger() != end.position)
+                continue;
+            FailoverLoss loss = reportedLoss(member, report);
+            const int next = end.next > 0 ? end.next : newestListedTimeline(facts);
+            if (loss.unknown.isEmpty() && loss.count == 0 && next > end.timeline + 1)
+                loss.unknown = QStringLiteral("skipped-timeline");
+            return loss;
         }
     }
     return FailoverLoss{.unknown = QStringLiteral("no-report")};

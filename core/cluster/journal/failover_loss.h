@@ -14,8 +14,8 @@ struct LostTransaction {
 /// What the leader of a timeline had committed after its end, as its member check has found (howdah/member/losses.py).
 struct FailoverLoss {
     QString member{}; ///< "" = no member has a report
-    QString
-        unknown{}; ///< why: "no-report", "space", "rewound", "incomplete" or "asynchronous-commit"; "" = it is known
+    /// Why: "no-report", "space", "rewound", "incomplete", "asynchronous-commit" or "skipped-timeline". "" = it is known.
+    QString unknown{};
     qint64 count = 0;
     QStringList tables{};
     std::vector<LostTransaction> transactions{}; ///< at least the first and the last

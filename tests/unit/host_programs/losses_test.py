@@ -81,3 +81,12 @@ def test_a_copy_of_a_timeline_that_has_continued_is_removed(pair):
     final_wal.copy_final_wal(pair.wal, 1, 1.0)
     update_reports(pair.wal, lambda _, statement: pair.new.sql(statement) == "t")
     assert not list(pair.old.home.glob("wal_transfer_demo/final-*"))
+
+
+def test_a_copy_that_ends_before_the_fork_proves_nothing(pair):
+    final_wal.copy_final_wal(pair.wal, 1, 1.0)
+    pair.old.sql(INSERT * 5, "app")
+    pair.promote()
+    pair.old.sql(INSERT, "app")
+    pair.old.stop("immediate")
+    assert [report.unknown for report in pair.reports()] == ["incomplete"]

@@ -116,18 +116,19 @@ class Fence(unittest.TestCase):
 
     def test_a_promotion_by_hand_is_undone_while_the_primary_site_responds(self):
         self.site.release()  # as after a switch and a switch back
-        for other in (peer("primary", generation=4), peer("replica", generation=4)._replace(leader="")):
+        for other in (peer("primary", generation=4), peer("primary")._replace(config=dict(STANDBY))):
             config = self.remove_standby_cluster(generation=5)
             self.assertFalse(is_superseded(other.config, Peer({}, "", config)))
             self.assertEqual(self.pre_promote(other), "refused")
             self.assertEqual(self.site.config()["standby_cluster"]["host"], "a4,a5")
 
-    def test_a_promotion_by_hand_behind_a_partition_fences_the_other_site_later(self):
-        self.remove_standby_cluster(generation=4)
-        self.assertEqual(self.pre_promote(NOBODY), "promoted")
-        config = self.site.config()
-        self.assertTrue(is_superseded(peer("primary", generation=4).config, Peer({}, "", config)))
-        self.assertEqual(config["postgresql"]["pg_hba"], [])
+    def test_a_promotion_by_hand_without_a_reachable_primary_fences_the_other_site(self):
+        for other in (NOBODY, peer("replica", generation=4)._replace(leader="")):
+            self.remove_standby_cluster(generation=4)
+            self.assertEqual(self.pre_promote(other), "promoted")
+            config = self.site.config()
+            self.assertTrue(is_superseded(peer("primary", generation=4).config, Peer({}, "", config)))
+            self.assertEqual(config["postgresql"]["pg_hba"], [])
 
     def test_a_switch_by_hand_is_accepted_and_a_fence_is_not_lifted(self):
         self.remove_standby_cluster()
@@ -137,8 +138,10 @@ class Fence(unittest.TestCase):
         self.assertEqual(self.pre_promote(NOBODY), "refused")
 
     def test_a_withdrawn_promotion_fences_nothing(self):
+        self.site.etcd.put("/service/east/leader", '"pg1"')
         for state, other in (
             ({"generation": 9, "alone": True}, NOBODY),
+            ({"generation": 9, "withdrawable": True}, peer("primary")),
             ({"generation": 9, "withdrawable": True}, peer("standby_leader")),
         ):
             self.configure({"howdah_site": state})

@@ -2,7 +2,8 @@
 # UNIT SOCKET: after a reload, HAProxy's old processes keep their sessions but run no health checks. This terminates one that is still connected
 # to a lost leader, so that its clients reconnect. HAProxy has no leader for some seconds before every failover.
 . core/tools/scripts/haproxy.sh
-unit=$1 socket=$2
+unit=$1 socket=$2 leader=''
+set -f # an IPv6 address has brackets
 
 # Sets processes, without starting a program. The second path is that of cgroup v1.
 list_processes() {
@@ -13,14 +14,16 @@ list_processes() {
     done
 }
 
-# Prints ADDRESS:PORT of each member that is neither a leader nor a replica, unless there is a leader.
-lost_members() {
-    haproxy_command "$socket" 'show stat' | awk -F, '
+# Prints "leader ADDRESS:PORT" if there is one. Otherwise it prints "lost" and each member that is no replica either, and that has been
+# the leader or does not respond. A replica that lags or is being promoted does respond.
+read_roles() {
+    haproxy_command "$socket" 'show stat' | awk -F, -v former="$leader" '
         NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
         $2 == "FRONTEND" || $2 == "BACKEND" || NF < 2 { next }
-        $at["status"] ~ /^DOWN/ { down[$1, $at["addr"]]; members[$at["addr"]]; next }
-        $1 == "primary" && $at["status"] ~ /^UP/ { has_leader = 1 }
-        END { for (member in members) if (!has_leader && ("primary", member) in down && ("replicas", member) in down) print member }'
+        { member = $at["addr"] }
+        $1 == "primary" && $at["status"] ~ /^UP/ { leader = member }
+        $1 != "fallback" && $at["status"] ~ /^DOWN/ && (member == former || $at["check_status"] !~ /L7(STS|RSP)/) && ++down[member] == 2 { lost = lost " " member }
+        END { print (leader != "" ? "leader " leader : "lost" lost) }'
 }
 
 # PID: a worker with the same master, which was started before the current one.
@@ -33,8 +36,10 @@ is_connected() { ! command -v ss >/dev/null || ss -Htnp state established dst "$
 
 while sleep 1; do
     list_processes
-    [ "$count" -gt 2 ] || continue
-    for member in $(lost_members); do
+    [ "$count" -gt 2 ] || { leader='' && continue; }
+    roles=$(read_roles)
+    [ "${roles%% *}" = lost ] || { leader=${roles#leader } && continue; }
+    for member in ${roles#lost}; do
         current=$(haproxy_command "$socket" 'show info' | sed -n 's/^Pid: //p')
         for pid in $processes; do
             if [ -n "$current" ] && is_old_worker "$pid" && is_connected "$pid" "$member"; then

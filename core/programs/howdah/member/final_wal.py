@@ -85,13 +85,25 @@ def copy_final_wal(wal: Wal, timeline: int, run: float) -> None:
         replace_file(directory + "/copy.json", json.dumps(FinalWal(run, failure)._asdict()))
 
 
+def has_orphans(data: str, postmaster: int) -> bool:
+    """A backend whose postmaster was killed can still commit."""
+    return any(
+        process.name in ("postgres", "postmaster")
+        and process.parent == 1
+        and process.pid != postmaster
+        and process.directory() == os.path.realpath(data)
+        for process in processes()
+    )
+
+
 def run_of(data: str) -> float:
     return os.path.getmtime(data + "/postmaster.opts")
 
 
 def copy_if_stopped_primary(settings: Settings) -> None:
     is_recovering = any(os.path.exists("%s/%s" % (settings.data, name)) for name in ("standby.signal", "backup_label"))
-    if not is_recovering and Process(postmaster_pid(settings)).name not in ("postgres", "postmaster"):
+    is_running = Process(postmaster_pid(settings)).name in ("postgres", "postmaster") or has_orphans(settings.data, 0)
+    if not is_recovering and not is_running:
         wal = Wal(settings.cluster, settings.data)
         copy_final_wal(wal, newest_timeline(wal), run_of(settings.data))
 
@@ -105,6 +117,8 @@ class PrimaryWatch:
 
     def follow(self, is_primary: bool) -> None:
         if self.timeline and Process(self.server.pid).identity != self.server.identity:
+            if has_orphans(self.settings.data, postmaster_pid(self.settings)):
+                return
             timeline, self.timeline = self.timeline, 0
             copy_final_wal(Wal(self.settings.cluster, self.settings.data), timeline, self.run)
         elif is_primary and not self.timeline and not os.path.exists(self.settings.data + "/standby.signal"):

@@ -21,9 +21,10 @@ KEEP_WAL_SECONDS = 7 * 86400
 KEPT_REPORTS = 10
 LISTED_TRANSACTIONS = 1000
 LISTED_TABLES = 20
+WAL_PAGE_BYTES, PAGE_HEADER_BYTES = 8192, 40
 PROMOTION = "no recovery target specified"  # the reason in a history file
 IS_IN_CLUSTER = "SELECT NOT pg_is_in_recovery() OR (pg_stat_get_wal_receiver()).status = 'streaming'"
-RECORD = re.compile(r"rmgr: (\w+) .*?tx: +(\d+), lsn: (\w+/\w+), prev \S+, desc: (.*)")
+RECORD = re.compile(r"rmgr: (\w+) .*?(\d+), tx: +(\d+), lsn: (\w+/\w+), prev \S+, desc: (.*)")
 ENDING = re.compile(r"(?:COMMIT|COMMIT_PREPARED (\d+):|PREPARE gid .*?:) (\d{4}-\d\d-\d\d) (\d\d:\d\d:\d\d\.\d{3})")
 
 Relation = Tuple[int, int, int]  # its tablespace, database and file node
@@ -38,6 +39,7 @@ class Commit(NamedTuple):
 class Decoded(NamedTuple):
     first_lsn: Optional[int]
     last_lsn: int
+    reaches_fork: bool
     is_clean: bool  # it ends with a shutdown checkpoint
     total: int
     commits: List[Commit]  # the first ones, and the last
@@ -54,14 +56,14 @@ class Report(NamedTuple):
     transactions: List[Json] = []
 
 
-def commits_after(fork: int, lines: Iterable[str]) -> Decoded:
+def commits_after(fork: int, segment_size: int, lines: Iterable[str]) -> Decoded:
     """`lines` are from pg_waldump. A prepared transaction counts, because it has been promised too."""
     changed: Dict[int, Set[Relation]] = {}
     commits: List[Commit] = []
-    first, last, total, description = None, 0, 0, ""
+    first, last, length, total, description = None, 0, 0, 0, ""
     for record in filter(None, map(RECORD.match, lines)):
-        manager, xid, description = record.group(1), int(record.group(2)), record.group(4)
-        last = parse_lsn(record.group(3))
+        manager, description = record.group(1, 5)
+        length, xid, last = int(record.group(2)), int(record.group(3)), parse_lsn(record.group(4))
         first = last if first is None else first
         if manager.startswith("Heap") and xid:
             for tablespace, database, node in re.findall(r"blkref #\d+: rel (\d+)/(\d+)/(\d+)", description):
@@ -76,7 +78,9 @@ def commits_after(fork: int, lines: Iterable[str]) -> Decoded:
             if last >= fork:
                 total += 1
                 commits[LISTED_TRANSACTIONS - 1 :] = [Commit(xid, "%sT%sZ" % ending.group(2, 3), relations)]
-    return Decoded(first, last, description.startswith("CHECKPOINT_SHUTDOWN"), total, commits)
+    end = last + length + (length // WAL_PAGE_BYTES + 2) * PAGE_HEADER_BYTES  # at most, with padding
+    reaches_fork = end >= fork or description.startswith("SWITCH") and fork - last <= segment_size
+    return Decoded(first, last, reaches_fork, description.startswith("CHECKPOINT_SHUTDOWN"), total, commits)
 
 
 def dump_wal(wal: Wal, directory: str, segments: List[str]) -> Iterator[str]:
@@ -107,10 +111,10 @@ def report_of(wal: Wal, directory: str, copy: FinalWal, fork: Fork, query: Calla
     if copy.failure or not segments:
         return report._replace(unknown=copy.failure or "incomplete")
     size = os.path.getsize("%s/%s" % (directory, segments[-1]))
-    found = commits_after(fork.lsn, dump_wal(wal, directory, segments))
+    found = commits_after(fork.lsn, size, dump_wal(wal, directory, segments))
     # The first record that begins in the copy can be the one at the fork, and the last segment may have only a torn record.
     has_fork = found.first_lsn is not None and segment_number(segments[0], size) * size <= fork.lsn
-    if not has_fork or found.last_lsn // size < segment_number(segments[-1], size) - 1:
+    if not has_fork or not found.reaches_fork or found.last_lsn // size < segment_number(segments[-1], size) - 1:
         return report._replace(unknown="incomplete")
     if not found.total and not found.is_clean and query("postgres", "SHOW synchronous_commit") == "off":
         return report._replace(unknown="asynchronous-commit")
@@ -133,9 +137,8 @@ def remove_segments(directory: str) -> None:
 def update_reports(wal: Wal, query: Optional[Callable[[str, str], Any]]) -> List[Report]:
     """Oldest first. `query` is None unless the server has the history of the cluster."""
     reports = []
-    forks = {
-        fork.timeline: fork for fork in parse_history(read(wal.directory + "/" + history_name(newest_timeline(wal))))
-    }
+    newest = newest_timeline(wal)
+    forks = {fork.timeline: fork for fork in parse_history(read(wal.directory + "/" + history_name(newest)))}
     directories = sorted(glob.glob(glob.escape(wal.work) + "/final-*"), key=os.path.getmtime)
     for directory in directories:
         system, timeline = map(int, directory.split("-")[-2:])
@@ -150,7 +153,8 @@ def update_reports(wal: Wal, query: Optional[Callable[[str, str], Any]]) -> List
             shutil.rmtree(directory)
             continue
         # Such a copy would lack the rest of its timeline. It is of a leader that has restarted, or of a new replica.
-        if query and copy and not fork and query("postgres", IS_IN_CLUSTER):
+        # That of an abandoned timeline is kept.
+        if query and copy and timeline == newest and query("postgres", IS_IN_CLUSTER):
             shutil.rmtree(directory)
             continue
         if query and copy and fork and not os.path.exists(path):

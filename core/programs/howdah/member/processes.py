@@ -46,6 +46,13 @@ class Process:
     def file(self, name: str) -> str:
         return read("/proc/%d/%s" % (self.pid, name))
 
+    def directory(self) -> str:
+        """Empty for the process of another user."""
+        try:
+            return os.readlink("/proc/%d/cwd" % self.pid)
+        except OSError:
+            return ""
+
     def signal(self, number: int) -> None:
         try:
             if self.is_alive():

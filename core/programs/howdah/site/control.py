@@ -245,9 +245,14 @@ class Control(Site):
         self.execute("SET synchronous_commit = local", "SET log_min_error_statement = panic", *statements)
 
     def check_withdrawal(self) -> None:
-        """A site that has been fenced stays fenced, so a withdrawal would then leave no primary."""
+        """A site that has been fenced stays fenced, so a withdrawal would then leave no primary. One that responds is
+        about to be fenced, unless an interrupted withdrawal has already stopped this site.
+        """
         state = state_of(self.config())
-        if state.detached != "withdrawn" and (not state.withdrawable or is_standby(self.ask_peer(8).config)):
+        if state.detached == "withdrawn":
+            return
+        peer = self.ask_peer(8)
+        if not state.withdrawable or is_standby(peer.config) or peer.members and self.cluster().leader:
             raise Stop("site-not-withdrawable " + self.settings.cluster)
 
     def withdraw(self) -> None:

@@ -142,14 +142,14 @@ def undo_demotion(config: Config) -> None:
 
 
 def settle_promotion_by_hand(config: Config, peer: Peer, settings: PeerSettings, has_written: bool, now: float) -> None:
-    """Undoes it while the primary site responds. Otherwise it becomes a promotion like Howdah's, which fences that site
-    later.
+    """Undoes it while the other site has a reachable primary. Otherwise it becomes a promotion like Howdah's, which
+    fences that site.
     """
     if not is_promoted_by_hand(config):
         return
     detached = state_of(config).detached
-    if not detached and (not peer.members or is_standby(peer.config)):
-        make_primary(config, peer, settings, not peer.members, now)
+    if not detached and all(status.role != "primary" for status in peer.members.values()):
+        make_primary(config, peer, settings, not is_standby(peer.config), now)
     elif detached or has_written:
         detach(config, detached or "stopped")
     else:

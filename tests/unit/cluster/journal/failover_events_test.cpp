@@ -28,6 +28,20 @@ TEST(FailoverLoss, IsKnownOnlyFromAWholeReportOfThatFork)
     EXPECT_FALSE(lossWith("", "before 2026-11-22 11:00:00+00"));
 }
 
+TEST(FailoverLoss, IsUnknownIfATimelineWasAbandoned)
+{
+    ClusterFacts facts;
+    facts["pg1"].files[MemberCheckNames{"demo"}.lossesFile()].content =
+        Secret(QByteArray(R"([{"timeline": 1, "fork": 8, "lost": 0}, {"timeline": 3, "fork": 8, "lost": 0}])"));
+    const auto ended = [](int timeline) { return QJsonArray{timeline, 8, "no recovery target specified"}; };
+    const std::vector<TimelineEnd> ends = timelineEnds({ended(1), ended(3)});
+    EXPECT_EQ(lossAt(ends.at(0), "demo", facts).value().unknown, "skipped-timeline");
+    for (const auto &[current, unknown] : {std::pair{4, ""}, std::pair{5, "skipped-timeline"}}) {
+        facts["pg1"].patroniCluster = QJsonObject{{"members", QJsonArray{QJsonObject{{"timeline", current}}}}};
+        EXPECT_EQ(lossAt(ends.at(1), "demo", facts).value().unknown, unknown);
+    }
+}
+
 TEST(Promises, OfWhatAFailoverHasLost)
 {
     const FailoverLoss loss = lossWith(R"({"timeline": 2, "fork": 4096, "lost": 1, "tables": ["app: public.orders"],
