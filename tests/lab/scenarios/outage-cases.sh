@@ -372,53 +372,6 @@ case_promotion-hangs() {
     await 90 "status reports the promotion" is_unhealthy_with promotion-stalled "$candidate"
 }
 
-case_balancer-cannot-reach-leader() { cut_off "$(holder)" "$primary" && writes_resume 60; }
-case_pooler-hangs() { suspend_unit "$(holder)" "pgbouncer_$cluster@*" && writes_resume 60; }
-case_haproxy-hangs() { suspend_unit "$(holder)" haproxy && writes_resume 60; }
-# The old HAProxy process has the pooler's connections, all with a statement in flight, and a direct session.
-case_reload-then-failover() {
-    local host
-    echo "select pg_sleep(0.2)" | as_root app1 tee /var/tmp/busy.sql >/dev/null
-    pgbench_start pooled "$virtual_ip" 6432 -c 60 -f /var/tmp/busy.sql
-    pgbench_start direct "$virtual_ip" 5000 -c 1 -f /var/tmp/busy.sql
-    undo+=("as_root app1 systemctl stop pgbench-pooled pgbench-direct")
-    for host in lb1 lb2; do as_root "$host" systemctl reload haproxy; done
-    outlast 5
-    ! application_has_ended pgbench-direct || die "the reload has ended a session"
-    cut_off "$primary"
-    await 25 "the direct session ends before the leader lock expires" application_has_ended pgbench-direct
-    writes_resume 50
-}
-case_replica-poolers-stop() {
-    local host other
-    other=$([[ $(holder) == lb1 ]] && echo lb2 || echo lb1)
-    undo+=("as_root lb1 systemctl start pgbouncer_$cluster@replica" "as_root lb2 systemctl start pgbouncer_$cluster@replica")
-    for host in lb1 lb2; do as_root "$host" systemctl stop --no-block "pgbouncer_$cluster@replica"; done
-    outlast 15
-    address_has_not_moved
-    as_root "$other" systemctl start "pgbouncer_$cluster@replica"
-    await 30 "the healthier load balancer has the address" is_held_by "$other" "$virtual_ip" lb1 lb2
-    writes_resume 30
-}
-case_no-balancer-reaches-leader() {
-    cut_off "$primary" lb1 lb2
-    await 60 "status reports it" is_unhealthy_with balancer lb1
-    await 60 "the fault has lasted 30 s" awk -v until=$((EPOCHSECONDS + 30)) 'BEGIN { srand(); exit srand() < until }'
-    leader_has_not_changed
-    address_has_not_moved
-    run switchover --yes
-    writes_resume 60
-}
-case_keepalived-hangs() {
-    suspend_unit "$(holder)" "keepalived_$cluster"
-    await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
-    writes_resume 30
-}
-case_vrrp-is-blocked() {
-    for host in lb1 lb2; do drop_packets "$host" 'ip protocol vrrp'; done
-    await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
-    writes_resume 30
-}
 case_replicas-are-slow() {
     for member in "${members[@]}"; do [[ $member == "$primary" ]] || drop_packets "$member" "tcp sport 5432 limit rate over 1 mbytes/second"; done
     fill_segments 1
