@@ -88,8 +88,8 @@ std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluste
                 continue;
             FailoverLoss loss = reportedLoss(member, report);
             const int next = end.next > 0 ? end.next : newestListedTimeline(facts);
-            if (loss.unknown.isEmpty() && loss.count == 0 && next > end.timeline + 1)
-                loss.unknown = QStringLiteral("skipped-timeline");
+            if (loss.unknown.isEmpty() && loss.count == 0 && next != end.timeline + 1)
+                loss.unknown = next > end.timeline ? QStringLiteral("skipped-timeline") : QStringLiteral("no-report");
             return loss;
         }
     }

@@ -15,7 +15,7 @@ std::optional<FailoverLoss> lossWith(const char *report, const char *reason = "n
 {
     ClusterFacts facts;
     facts["pg1"].files[MemberCheckNames{"demo"}.lossesFile()].content = Secret('[' + QByteArray(report) + ']');
-    return lossAt({2, 4096, reason, {}, "pg2"}, "demo", facts);
+    return lossAt({2, 4096, reason, {}, "pg2", 3}, "demo", facts);
 }
 
 TEST(FailoverLoss, IsKnownOnlyFromAWholeReportOfThatFork)
@@ -36,7 +36,8 @@ TEST(FailoverLoss, IsUnknownIfATimelineWasAbandoned)
     const auto ended = [](int timeline) { return QJsonArray{timeline, 8, "no recovery target specified"}; };
     const std::vector<TimelineEnd> ends = timelineEnds({ended(1), ended(3)});
     EXPECT_EQ(lossAt(ends.at(0), "demo", facts).value().unknown, "skipped-timeline");
-    for (const auto &[current, unknown] : {std::pair{4, ""}, std::pair{5, "skipped-timeline"}}) {
+    for (const auto &[current, unknown] :
+         {std::pair{0, "no-report"}, std::pair{4, ""}, std::pair{5, "skipped-timeline"}}) {
         facts["pg1"].patroniCluster = QJsonObject{{"members", QJsonArray{QJsonObject{{"timeline", current}}}}};
         EXPECT_EQ(lossAt(ends.at(1), "demo", facts).value().unknown, unknown);
     }
