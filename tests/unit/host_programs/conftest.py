@@ -29,6 +29,13 @@ def call(*argv, stdin="", **variables):
     return result.stdout
 
 
+def await_true(condition, seconds=60):
+    deadline = time.monotonic() + seconds
+    while not condition():
+        assert time.monotonic() < deadline
+        time.sleep(0.05)
+
+
 class Result:
     def __init__(self, process):
         self.output = process.stdout + process.stderr

@@ -1,8 +1,11 @@
 """What a former leader had committed after a promotion, from real WAL."""
 
+import os
+import signal
+
 import pytest
 
-from conftest import Member, call
+from conftest import Member, await_true, call
 from howdah.member import final_wal
 from howdah.member.backlog import Wal
 from howdah.member.losses import update_reports
@@ -36,6 +39,20 @@ def pair(start_member):
     pair = Pair(start_member("max_prepared_transactions = 2\nautovacuum = off"))
     yield pair
     pair.new.stop("immediate")
+
+
+def test_a_backend_that_outlives_its_postmaster_delays_the_copy(member):
+    postmaster = int((member.data / "postmaster.pid").read_text().split()[0])
+    worker = int(member.sql("SELECT pid FROM pg_stat_activity WHERE backend_type = 'checkpointer'"))
+    assert not final_wal.has_orphans(str(member.data))
+    os.kill(worker, signal.SIGSTOP)
+    try:
+        os.kill(postmaster, signal.SIGKILL)
+        await_true(lambda: final_wal.has_orphans(str(member.data)))
+    finally:
+        os.kill(worker, signal.SIGKILL)
+    await_true(lambda: not final_wal.has_orphans(str(member.data)))
+    (member.data / "postmaster.pid").unlink()
 
 
 def test_every_lost_transaction_is_listed_and_none_that_survived(pair):

@@ -16,7 +16,7 @@ from typing import List, NamedTuple, Optional
 
 from howdah.member.backlog import Wal, copy
 from howdah.member.probes import postmaster_pid
-from howdah.member.processes import Process, processes, read, replace_file
+from howdah.member.processes import SERVER_NAMES, Process, processes, read, replace_file
 from howdah.member.settings import Settings, read_settings
 from howdah.wal import SEGMENT, is_history, read_checkpoint_timeline, read_restart_lsn, timeline_of
 
@@ -85,13 +85,13 @@ def copy_final_wal(wal: Wal, timeline: int, run: float) -> None:
         replace_file(directory + "/copy.json", json.dumps(FinalWal(run, failure)._asdict()))
 
 
-def has_orphans(data: str, postmaster: int) -> bool:
+def has_orphans(data: str) -> bool:
     """A backend whose postmaster was killed can still commit."""
     return any(
-        process.name in ("postgres", "postmaster")
-        and process.parent == 1
-        and process.pid != postmaster
+        process.name in SERVER_NAMES
         and process.directory() == os.path.realpath(data)
+        and process.file("cmdline").startswith("postgres: ")
+        and Process(process.parent).name not in SERVER_NAMES
         for process in processes()
     )
 
@@ -102,7 +102,7 @@ def run_of(data: str) -> float:
 
 def copy_if_stopped_primary(settings: Settings) -> None:
     is_recovering = any(os.path.exists("%s/%s" % (settings.data, name)) for name in ("standby.signal", "backup_label"))
-    is_running = Process(postmaster_pid(settings)).name in ("postgres", "postmaster") or has_orphans(settings.data, 0)
+    is_running = Process(postmaster_pid(settings)).name in SERVER_NAMES or has_orphans(settings.data)
     if not is_recovering and not is_running:
         wal = Wal(settings.cluster, settings.data)
         copy_final_wal(wal, newest_timeline(wal), run_of(settings.data))
@@ -117,7 +117,7 @@ class PrimaryWatch:
 
     def follow(self, is_primary: bool) -> None:
         if self.timeline and Process(self.server.pid).identity != self.server.identity:
-            if has_orphans(self.settings.data, postmaster_pid(self.settings)):
+            if has_orphans(self.settings.data):
                 return
             timeline, self.timeline = self.timeline, 0
             copy_final_wal(Wal(self.settings.cluster, self.settings.data), timeline, self.run)

@@ -8,6 +8,7 @@ from typing import List
 
 LEASES = "/run/howdah.lease*"  # see take_run_lock.sh
 LEASE_SECONDS = 900
+SERVER_NAMES = ("postgres", "postmaster")
 # Indexes into /proc/PID/stat, after the name, and into the lines of postmaster.pid.
 STAT_STATE, STAT_PARENT, STAT_START_TIME = 0, 1, 19
 PID_FILE_STATUS = 7
