@@ -24163,8 +24163,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>noch nicht bereitgestellt</translation>
     </message>
     <message>
-        <source>%1 s old; disk and session data %2 s old</source>
-        <translation>%1 s alt; Festplatten- und Sitzungsdaten %2 s alt</translation>
+        <source>%1 s old, partly %2 s</source>
+        <translation>%1 s alt, teils %2 s</translation>
     </message>
     <message>
         <source>not responding</source>
@@ -27038,6 +27038,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Start %1 again and it rejoins as a replica, or replace the host.</source>
         <translation>Starten Sie %1 wieder, damit es als Replikat beitritt, oder ersetzen Sie den Host.</translation>
+    </message>
+    <message>
+        <source>The cluster is paused, so %1 does not demote itself. Make sure that it is stopped.</source>
+        <translation>Der Cluster ist pausiert, daher stuft sich %1 nicht herab. Stellen Sie sicher, dass es gestoppt ist.</translation>
     </message>
 </context>
 <context>

@@ -32,7 +32,8 @@ OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatu
                    .arg(writer));
     }
     for (const MemberStatus &member : status.members) {
-        if (status.unreachable.contains(member.name) || !member.inProject)
+        if (status.unreachable.contains(member.name) || !member.inProject
+            || (member.isRoleUnread && member.name != status.leader))
             f.warn(Words::tr("%1 cannot be checked. If it is running as a primary, the commits that only it has are "
                              "discarded when it rejoins.")
                        .arg(member.name));

@@ -466,7 +466,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
     addReplication(status, facts);
-    addWriters(status, facts);
+    addWriters(status, facts, project.postgres.port);
     addComparison(status, facts);
     status.logical = logicalReplication(project, status.leader, facts);
     for (MemberStatus &member : status.members) {

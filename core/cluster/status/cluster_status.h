@@ -73,6 +73,7 @@ struct MemberStatus {
     QString otherRole{};                    ///< Patroni's term for MemberRole::Other
     bool isStalled = false;                 ///< its member check reports a fault, or has fenced it
     bool isWritable = false;                ///< its server reports that it is not in recovery
+    bool isRoleUnread = false;              ///< its server is listening, but answers neither Patroni nor Howdah
 
     [[nodiscard]] bool isListed() const { return role != MemberRole::Missing; }
     /// For output only; empty if the member is not listed.

@@ -31,10 +31,14 @@ bool hasSeenOwnLock(const HostFacts &host, const QString &name)
 
 } // namespace
 
-void addWriters(ClusterStatus &status, const ClusterFacts &facts)
+void addWriters(ClusterStatus &status, const ClusterFacts &facts, int postgresPort)
 {
-    for (MemberStatus &member : status.members)
-        member.isWritable = isOutOfRecovery(hostIn(facts, member.name));
+    for (MemberStatus &member : status.members) {
+        const HostFacts &host = hostIn(facts, member.name);
+        member.isWritable = isOutOfRecovery(host);
+        member.isRoleUnread =
+            host.isListening(postgresPort) && !host.live && !(host.patroni && host.patroni->contains(u"xlog"));
+    }
     const bool hasOtherWriter =
         !status.leader.isEmpty() || std::ranges::count_if(status.members, &MemberStatus::isWritable) > 1;
     for (MemberStatus &member : status.members) {

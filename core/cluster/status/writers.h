@@ -4,8 +4,8 @@
 
 namespace howdah {
 
-/// Sets isWritable and takesWrites from what each server reports, whatever its role in the DCS. Pure.
-void addWriters(ClusterStatus &status, const ClusterFacts &facts);
+/// Sets isWritable, isRoleUnread and takesWrites from what each server reports, whatever its role in the DCS. Pure.
+void addWriters(ClusterStatus &status, const ClusterFacts &facts, int postgresPort);
 
 /// The members with takesWrites.
 [[nodiscard]] QStringList secondWriters(const ClusterStatus &status);

@@ -40,7 +40,10 @@ LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
                              : Words::tr("Commits that had not reached %1 are lost.");
     return {event,
             loss.arg(change->to) + u' '
-                + Words::tr("Start %1 again and it rejoins as a replica, or replace the host.").arg(change->from),
+                + (status.paused ? Words::tr("The cluster is paused, so %1 does not demote itself. Make sure that it "
+                                             "is stopped.")
+                                 : Words::tr("Start %1 again and it rejoins as a replica, or replace the host."))
+                      .arg(change->from),
             change->from};
 }
 

@@ -88,6 +88,13 @@ TEST(PausedSecondWriter, IsNoReplicaAndResumeNeedsTheTypedName)
     EXPECT_TRUE(cluster.alert(AlertKind::SecondWriter));
     EXPECT_EQ(forecast(Resume{}, cluster.project, cluster.status()).peril.losses.size(), 1U);
 
+    cluster.facts["pg2"].patroni.reset();
+    cluster.facts["pg2"].live.reset();
+    cluster.facts["pg2"].listeners.clear();
+    EXPECT_EQ(forecast(Resume{}, cluster.project, cluster.status()).warnings.size(), 0) << "it is stopped";
+    cluster.facts["pg2"].listeners.emplace_back().port = cluster.project.postgres.port;
+    EXPECT_EQ(forecast(Resume{}, cluster.project, cluster.status()).warnings.size(), 1) << "it is hung";
+
     cluster.lose("pg2");
     const OperationForecast unchecked = forecast(Resume{}, cluster.project, cluster.status());
     EXPECT_TRUE(unchecked.peril.isNone());
