@@ -173,6 +173,14 @@ Result<> ClusterSession::lock(const QString &task, const QString &activity, bool
     return {};
 }
 
+void ClusterSession::leaveOut(const QMap<QString, Error> &unreachable)
+{
+    for (auto host = unreachable.cbegin(); !lock_ && host != unreachable.cend(); ++host) {
+        if (host->kind == ErrorKind::Connect || host->kind == ErrorKind::Timeout)
+            failures_.insert(host.key(), {host.value(), Clock::now()});
+    }
+}
+
 void ClusterSession::unlock()
 {
     lock_.reset();

@@ -44,6 +44,8 @@ public:
     /// With `allHosts` or `deploys`, other clusters cannot deploy to a shared load balancer either.
     [[nodiscard]] Result<> lock(const QString &task, const QString &activity, bool allHosts, bool deploys,
                                 const std::stop_token &stop);
+    /// The next lock() does not try these hosts.
+    void leaveOut(const QMap<QString, Error> &unreachable);
     void unlock();
     /// Have the hosts been locked by this session without a break since that time?
     [[nodiscard]] bool isLockedSince(const QDateTime &time) const { return lock_ && locked_ <= time; }

@@ -122,6 +122,8 @@ private:
         // Also refuses a window that has passed during the review.
         if (const Result<> due = options_.window.await(stop_); !due)
             return fail(due.error());
+        if (info_.isUrgent)
+            session_.leaveOut(reviewed.failures);
         if (const Result<> locked = lockFor(info_, session_, stop_); !locked)
             return fail(locked.error());
         // A negative age means that the clock was set back.

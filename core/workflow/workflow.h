@@ -57,6 +57,7 @@ struct WorkflowInfo {
     QString leavingHost{}; ///< the history is not written there, because the run removes it from that host
     /// "KIND [MEMBER]", by which `status` and Monitor name the run (cluster_operation.cpp); "" = `name`.
     QString activity{};
+    bool isUrgent = false; ///< the run does not wait again for a host that was unreachable in the review
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps

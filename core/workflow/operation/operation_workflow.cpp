@@ -147,7 +147,8 @@ WorkflowInfo OperationWorkflow::info(const Project &project) const
 {
     return {.name = verbOf(operation_),
             .task = QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, operationName(operation_)),
-            .activity = activityOf(operation_)};
+            .activity = activityOf(operation_),
+            .isUrgent = std::holds_alternative<Failover>(operation_)};
 }
 
 Result<Survey> OperationWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const

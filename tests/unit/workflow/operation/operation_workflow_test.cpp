@@ -120,6 +120,18 @@ TEST_F(Operations, AFailoverIsRefusedIfALeaderWasElectedDuringTheReview)
                 HasSubstr("pg1 is the leader and is healthy"));
 }
 
+TEST_F(Operations, AFailoverDoesNotContactAHostThatWasUnreachableInTheReview)
+{
+    show({{.leader = {}}});
+    OperationWorkflow workflow(Failover{"pg2"});
+    Prepared reviewed = prepare(workflow);
+    reviewed.failures.insert("pg3", {ErrorKind::Connect, "no route to host", {}, {}});
+    host("pg2").expect({.contains = "POST /failover", .answer = thenShow({{.leader = "pg2"}}, http("200 OK"))});
+    EXPECT_EQ(errorOf(run(workflow, reviewed, "demo")), "");
+    EXPECT_TRUE(trace().contains("pg2: lock"));
+    EXPECT_FALSE(trace().contains("pg3: lock"));
+}
+
 TEST_F(Operations, ALeaderThatWasElectedDuringTheReviewIsNotInterrupted)
 {
     for (const Operation &operation : std::vector<Operation>{Switchover{"pg3"}, Restart{"pg2"}, ServiceOrder{"pg2"}}) {
