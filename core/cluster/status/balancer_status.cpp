@@ -14,6 +14,7 @@ namespace {
 
 /// The proxies have these names in the haproxy.cfg that Howdah writes.
 constexpr auto primaryProxy = "primary";
+constexpr auto sessionsProxy = "sessions";
 constexpr auto replicasProxy = "replicas";
 constexpr auto fallbackProxy = "fallback";
 
@@ -29,6 +30,17 @@ BalancedPort portOf(const std::vector<ProxyFact> &proxies, const char *name, int
         else if (fact.server != QLatin1String("BACKEND"))
             found.servers.push_back({fact.server, fact.status.startsWith(QLatin1String("UP")), fact.status, fact.check,
                                      fact.sessions, fact.changed});
+    }
+    return found;
+}
+
+BalancedPort writePortOf(const std::vector<ProxyFact> &proxies, int port)
+{
+    BalancedPort found = portOf(proxies, primaryProxy, port);
+    const BalancedPort sessions = portOf(proxies, sessionsProxy, port);
+    for (BalancedServer &server : found.servers) {
+        if (const BalancedServer *same = sessions.server(server.member))
+            server.sessions += same->sessions;
     }
     return found;
 }
@@ -147,7 +159,7 @@ std::vector<BalancerStatus> balancerStatuses(const Project &project, const Clust
                     server.closed = found.closedServers.contains(server.member);
             };
             if (found.proxies && (instance.isPackaged || !instance.cluster.isEmpty())) {
-                status.primary = portOf(*found.proxies, primaryProxy, project.haproxy.primaryPort);
+                status.primary = writePortOf(*found.proxies, project.haproxy.primaryPort);
                 status.replicas = readPortOf(*found.proxies, project.haproxy.replicaPort);
                 markClosed(status.primary);
                 markClosed(status.replicas);

@@ -64,7 +64,10 @@ done
 for _ in $(seq 50); do
     read_servers
     settled=DRAIN
-    ! is_leader || settled=DOWN
+    if is_leader; then
+        settled=DOWN
+        haproxy_command "$socket" "set server replicas/$member health down"
+    fi
     ! has_server "proxy == \"replicas\" && name == member && (status == \"$settled\" || status == \"UP\")" "$member" || break
     sleep 0.2
 done

@@ -89,8 +89,12 @@ find_leader() {
 # MEMBER: makes it the only server of the read/write port. "health up" also clears failed checks, one more of which would close all its sessions.
 route_to() {
     commands="set server primary/$1 health up"
+    ! has_server 'proxy == "sessions"' || commands="set server sessions/$1 health up; $commands"
     for other in $(servers_where 'proxy == "primary" && name != member && status ~ /^UP/' "$1"); do
         commands="set server primary/$other health down; $commands"
+    done
+    for other in $(servers_where 'proxy == "sessions" && name != member && status ~ /^UP/' "$1"); do
+        commands="set server sessions/$other health down; $commands"
     done
     ! is_paused replica || ! has_server 'proxy == "replicas" && name == member && status ~ /^UP/' "$1" || commands="$commands; set server replicas/$1 health down"
     haproxy_command "$socket" "$commands" >/dev/null || :

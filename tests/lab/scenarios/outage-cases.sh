@@ -318,8 +318,18 @@ case_patroni-hangs() {
 case_patroni-dies() {
     run switchover --yes
     primary=$(leader)
-    as_root "$primary" systemctl kill --signal=KILL --kill-whom=main "patroni_$cluster"
-    outlast 45
+    local host
+    await 60 "the cluster is healthy" healthy
+    echo "select pg_sleep(0.2)" | as_root app1 tee /var/tmp/busy.sql >/dev/null
+    pgbench_start writer "${endpoint[0]}" 5000 -c 2 -f /var/tmp/busy.sql
+    pgbench_start reader "${endpoint[0]}" 5001 -c 4 -f /var/tmp/busy.sql
+    for host in "${members[@]}"; do
+        as_root "$host" systemctl kill --signal=KILL --kill-whom=main "patroni_$cluster"
+        outlast 15
+    done
+    outlast 20
+    pgbench_stop writer
+    pgbench_stop reader
     leader_has_not_changed
 }
 case_member-check-stops() {

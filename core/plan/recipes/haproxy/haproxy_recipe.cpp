@@ -9,6 +9,7 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/project/availability/session_check.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/required_secrets.h"
 #include "core/project/site/peer_site.h"
@@ -92,6 +93,9 @@ QByteArray configText(const PlanContext &context, const Host &host, const Haprox
         {QStringLiteral("metrics_port"),
          exportsMetrics(project) ? QString::number(project.monitoring.ports.haproxy) : QString()},
     };
+    const SessionCheck check = sessionCheck(project.patroni.ttl, project.patroni.loopWait);
+    values.text.insert(QStringLiteral("check_timeout"), QString::number(check.timeout));
+    values.text.insert(QStringLiteral("retry_delay"), QString::number(check.retryDelay));
     const qint64 lag = project.haproxy.maximumReplicaLag;
     values.text.insert(QStringLiteral("lag_query"), lag > 0 ? QStringLiteral("?lag=%1").arg(lag) : QString());
     values.flags.insert(QStringLiteral("read_fallback"), project.haproxy.readFallback);

@@ -21,8 +21,8 @@ read_roles() {
         NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
         $2 == "FRONTEND" || $2 == "BACKEND" || NF < 2 { next }
         { member = $at["addr"] }
-        $1 == "primary" && $at["status"] ~ /^UP/ { leader = member }
-        $1 != "fallback" && $at["status"] ~ /^DOWN/ && (member == former || $at["check_status"] !~ /L7(STS|RSP)/) && ++down[member] == 2 { lost = lost " " member }
+        $1 == "sessions" && $at["status"] ~ /^UP/ { leader = member }
+        ($1 == "sessions" || $1 == "replicas") && $at["status"] ~ /^DOWN/ && (member == former || $at["check_status"] !~ /L7(STS|RSP)/) && ++down[member] == 2 { lost = lost " " member }
         END { print (leader != "" ? "leader " leader : "lost" lost) }'
 }
 

@@ -48,7 +48,7 @@ TEST(FailoverKeys, AreSetWithoutARestartAndKeptWhenUnmanaged)
     useQuorumCommit(simulation.project);
     simulation.project.patroni.synchronousNodeCount = 2;
     const PlanSummary summary = summarizePlan(simulation.project, simulation.facts, simulation.plan());
-    EXPECT_EQ(summary.restarts, QStringList());
+    EXPECT_EQ(summary.restarts, summary.restarts.filter("HAProxy")) << "its health checks follow the timing";
     EXPECT_EQ(summary.failover.value(0), "Timing: Fast; replication: quorum commit (2 replicas), strict");
     simulation.run();
     EXPECT_TRUE(simulation.plan().isEmpty());
@@ -105,9 +105,9 @@ TEST(FailoverKeys, TheReadPortChecksTheLagAndFallsBackToTheLeader)
                 config += diff.after.toStdString();
         }
     }
-    EXPECT_THAT(config, HasSubstr("\n    use_backend fallback if { nbsrv(replicas) eq 0 }\n"
-                                  "    option httpchk OPTIONS /replica?lag=1048576\n"));
-    EXPECT_THAT(config, HasSubstr(" track primary/pg2 on-marked-down shutdown-sessions\n"));
+    EXPECT_THAT(config, HasSubstr("\n    use_backend fallback if { nbsrv(replicas) eq 0 }\n"));
+    EXPECT_THAT(config, HasSubstr("\n    option httpchk OPTIONS /replica?lag=1048576\n"));
+    EXPECT_THAT(config, HasSubstr(" track sessions/pg2 on-marked-down shutdown-sessions\n"));
 }
 
 } // namespace
