@@ -1,8 +1,8 @@
 # shellcheck shell=sh
 # UNIT SOCKET: after a reload, HAProxy's old processes keep their sessions but run no health checks. This terminates one that is still connected
-# to a lost leader, so that its clients reconnect. HAProxy has no leader for some seconds before every failover.
+# to a lost leader, so that its clients reconnect.
 . core/tools/scripts/haproxy.sh
-unit=$1 socket=$2 leader=''
+unit=$1 socket=$2 leaders=''
 set -f # an IPv6 address has brackets
 
 # Sets processes, without starting a program. The second path is that of cgroup v1.
@@ -14,16 +14,18 @@ list_processes() {
     done
 }
 
-# Prints "leader ADDRESS:PORT" if there is one. Otherwise it prints "lost" and each member that is no replica either, and that has been
-# the leader or does not respond. A replica that lags or is being promoted does respond.
+# Prints a line with all leaders since the reload as ADDRESS:PORT, and a line with the lost members. Such a member is no replica
+# either, and has been the leader or, if there is none, does not respond. A replica that lags or is being promoted does respond.
 read_roles() {
-    haproxy_command "$socket" 'show stat' | awk -F, -v former="$leader" '
+    haproxy_command "$socket" 'show stat' | awk -F, -v former="$leaders " '
         NR == 1 { for (i = 1; i <= NF; i++) at[$i] = i; next }
-        $2 == "FRONTEND" || $2 == "BACKEND" || NF < 2 { next }
-        { member = $at["addr"] }
-        $1 == "sessions" && $at["status"] ~ /^UP/ { leader = member }
-        ($1 == "sessions" || $1 == "replicas") && $at["status"] ~ /^DOWN/ && (member == former || $at["check_status"] !~ /L7(STS|RSP)/) && ++down[member] == 2 { lost = lost " " member }
-        END { print (leader != "" ? "leader " leader : "lost" lost) }'
+        $2 == "FRONTEND" || $2 == "BACKEND" || $1 != "sessions" && $1 != "replicas" { next }
+        { member = $at["addr"]; is_known = index(former, " " member " ") }
+        $1 == "sessions" && $at["status"] ~ /^UP/ { has_leader = 1; if (!is_known) former = former member " " }
+        $at["status"] ~ /^DOWN/ && (is_known || $at["check_status"] !~ /L7(STS|RSP)/) && ++down[member] == 2 {
+            if (is_known) lost = lost " " member; else silent = silent " " member
+        }
+        END { sub(/ $/, "", former); print former; print "lost" lost (has_leader ? "" : silent) }'
 }
 
 # PID: a worker with the same master, which was started before the current one.
@@ -36,10 +38,10 @@ is_connected() { ! command -v ss >/dev/null || ss -Htnp state established dst "$
 
 while sleep 1; do
     list_processes
-    [ "$count" -gt 2 ] || { leader='' && continue; }
+    [ "$count" -gt 2 ] || { leaders='' && continue; }
     roles=$(read_roles)
-    [ "${roles%% *}" = lost ] || { leader=${roles#leader } && continue; }
-    for member in ${roles#lost}; do
+    leaders=${roles%?lost*}
+    for member in ${roles#*lost}; do
         current=$(haproxy_command "$socket" 'show info' | sed -n 's/^Pid: //p')
         for pid in $processes; do
             if [ -n "$current" ] && is_old_worker "$pid" && is_connected "$pid" "$member"; then
