@@ -55,10 +55,10 @@ void describeRepository(const Repository &wanted, const ClusterStatus &status, c
         section.lacks << (wanted.number == 2 ? HistoryText::tr("Could not read the second repository. %1")
                                              : HistoryText::tr("Could not read the repository. %1"))
                              .arg(status.repositoryFault);
-    if (const Restorable reach = restorable(status, facts); reach.since.isValid())
+    for (const auto &[from, to] : restorable(status, facts).ranges())
         section.notes << HistoryText::tr(
                              "According to the repository, point-in-time recovery is possible from %1 to %2.")
-                             .arg(timeText(reach.since), timeText(reach.until));
+                             .arg(timeText(from), timeText(to));
 }
 
 } // namespace

@@ -9873,6 +9873,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>When it rejoins as a replica, the commits that only %1 has are discarded.</source>
         <translation>Beim Wiederbeitritt als Replikat werden die Commits verworfen, die nur %1 hat.</translation>
     </message>
+    <message>
+        <source>WAL file %1 is missing from the archive.</source>
+        <translation>Die WAL-Datei %1 fehlt im Archiv.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -23275,6 +23279,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>This backup is from before the major version changed. You can restore it as a copy, or recover a table or database from it.</source>
         <translation>Dieses Backup stammt aus der Zeit vor dem Wechsel der Hauptversion. Sie können es als Kopie wiederherstellen oder eine Tabelle oder Datenbank daraus wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Restorable only up to %1: WAL %2 is missing</source>
+        <translation>Nur bis %1 wiederherstellbar: WAL %2 fehlt</translation>
+    </message>
+    <message>
+        <source>Since %1, with gaps: WAL is missing</source>
+        <translation>Seit %1, mit Lücken: WAL fehlt</translation>
     </message>
 </context>
 <context>

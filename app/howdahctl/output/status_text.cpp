@@ -188,9 +188,11 @@ QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
         text += status.restoreTests.size() > 1 ? QStringLiteral("Recovery from repository %1\n").arg(test.repository)
                                                : QStringLiteral("Recovery\n");
         const Restorable window = restorable(status.withOnlyRepository(test.repository), facts);
-        if (window.since.isValid())
+        for (const auto &[from, to] : window.ranges())
             text += QStringLiteral("  recoverable from %1 to %2\n")
-                        .arg(window.since.toString(Qt::ISODate), window.until.toString(Qt::ISODate));
+                        .arg(from.toString(Qt::ISODate), to.toString(Qt::ISODate));
+        if (!window.missing.isEmpty())
+            text += QStringLiteral("  not beyond that, because WAL file %1 is missing\n").arg(window.missing);
         text += test.lastPassed
                     ? QStringLiteral("  restore test passed at %1: %2\n")
                           .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed))

@@ -1,8 +1,70 @@
 #include "core/cluster/status/restorable.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah {
+
+namespace {
+
+/// Of one repository.
+void cutAtGaps(Restorable &found, const std::vector<BackupStatus> &backups, const std::vector<MissingWal> &gaps)
+{
+    for (const MissingWal &gap : gaps) {
+        std::optional<qint64> from;
+        std::optional<qint64> until;
+        for (const BackupStatus &backup : backups) {
+            // A backup of an abandoned timeline can have a later position.
+            const bool follows = backup.walFrom.right(16) > gap.last.right(16) && backup.walFrom > gap.last;
+            if (!backup.failed && follows)
+                until = std::min(until.value_or(backup.stopped), backup.stopped);
+            else if (!backup.failed && backup.walTo < gap.first)
+                from = std::max(from.value_or(gap.after), backup.stopped);
+        }
+        const auto timeOf = [](std::optional<qint64> seconds) {
+            return seconds ? QDateTime::fromSecsSinceEpoch(*seconds, Qt::UTC) : QDateTime();
+        };
+        if (!from)
+            found.since = timeOf(until);
+        if (!found.gaps.empty() && timeOf(until) == found.gaps.back().until)
+            continue;
+        if (!until) {
+            found.until = timeOf(from);
+            found.missing = gap.first;
+            return;
+        }
+        if (from && from < until)
+            found.gaps.push_back({timeOf(from), timeOf(until), gap.first});
+    }
+}
+
+/// With two repositories, the one that reaches further counts.
+Restorable withGaps(const Restorable &whole, const ClusterStatus &status, const HealthFacts &health)
+{
+    std::optional<Restorable> best;
+    for (const int number : {1, 2}) {
+        std::vector<BackupStatus> backups = status.backups;
+        std::erase_if(backups, [number](const BackupStatus &backup) { return backup.repository != number; });
+        Restorable one = whole;
+        cutAtGaps(one, backups, (number == 2 ? health.secondArchive : health.archive).gaps);
+        if (!backups.empty() && (!best || one.until > best->until))
+            best = one;
+    }
+    return best.value_or(whole);
+}
+
+} // namespace
+
+std::vector<std::pair<QDateTime, QDateTime>> Restorable::ranges() const
+{
+    std::vector<std::pair<QDateTime, QDateTime>> all;
+    QDateTime from = since;
+    for (const RecoveryGap &gap : gaps)
+        all.emplace_back(std::exchange(from, gap.until), gap.from);
+    if (since.isValid())
+        all.emplace_back(from, until);
+    return all;
+}
 
 Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts)
 {
@@ -28,17 +90,18 @@ Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts)
         if (found.since.isValid() && host.live->archivedAt > 0)
             found.until = std::max(found.until, QDateTime::fromSecsSinceEpoch(host.live->archivedAt, Qt::UTC));
     }
-    return found;
+    const std::optional<HealthFacts> &health = hostIn(facts, status.leader).health;
+    return health && found.since.isValid() ? withGaps(found, status, *health) : found;
 }
 
 QJsonArray recoverableJson(const ClusterStatus &status, const ClusterFacts &facts)
 {
     QJsonArray windows;
     for (const int number : {1, 2}) {
-        if (const Restorable window = restorable(status.withOnlyRepository(number), facts); window.since.isValid())
+        for (const auto &[from, to] : restorable(status.withOnlyRepository(number), facts).ranges())
             windows.append(QJsonObject{{QStringLiteral("repository"), number},
-                                       {QStringLiteral("from"), window.since.toString(Qt::ISODate)},
-                                       {QStringLiteral("to"), window.until.toString(Qt::ISODate)}});
+                                       {QStringLiteral("from"), from.toString(Qt::ISODate)},
+                                       {QStringLiteral("to"), to.toString(Qt::ISODate)}});
     }
     return windows;
 }

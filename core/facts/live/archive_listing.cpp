@@ -5,9 +5,10 @@
 #include "core/facts/postgres/lsn.h"
 #include "core/facts/postgres/recovery_parser.h"
 
-#include <QSet>
+#include <QHash>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah {
 
@@ -112,17 +113,32 @@ ArchiveCheck checkArchive(const CheckOutput &listing)
     }
 
     quint64 end = *written / size * size;
-    if (const QString oldest = waiting[QLatin1String("segment")].toString(); !oldest.isEmpty())
-        end = std::min(end, segmentStart(oldest, size));
-    const QStringList found = listing.value("segment") + listing.value("unlisted");
-    const QSet<QString> stored(found.begin(), found.end());
+    if (const QString next = waiting[QLatin1String("segment")].toString(); !next.isEmpty())
+        end = std::min(end, segmentStart(next, size));
+    QHash<QString, qint64>
+        stored; // segments, with the time at which they were archived, and directories that were not listed
+    for (const QString &line : listing.value("segment") + listing.value("unlisted") + listing.value("older"))
+        stored.insert(line.left(24), line.mid(25).toLongLong());
     constexpr quint64 mostSegments = 100'000;
-    const quint64 from = end > start + mostSegments * size ? end - mostSegments * size : start;
-    check.partial = listing.contains("unlisted") || from != start;
-    for (quint64 lsn = from; lsn < end; lsn += size) {
+    const quint64 earliest = end - std::min(end, mostSegments * size);
+    const quint64 oldest = value("oldest").isEmpty() ? start : std::min(start, segmentStart(value("oldest"), size));
+    check.partial = listing.contains("unlisted") || earliest > start;
+    qint64 previous = 0;
+    bool isInGap = false;
+    for (quint64 lsn = std::max(oldest, earliest); lsn < end; lsn += size) {
         const QString name = segmentToRead(lsn, size, ends, check.timeline);
-        if (!stored.contains(name) && !stored.contains(name.left(16)))
+        if (stored.contains(name) || stored.contains(name.left(16))) {
+            // The time says nothing about the contents if the segment was archived after its timeline had ended.
+            if (timelineOfName(name) == check.timeline || stored.value(name) < position[u"promoted"].toInteger())
+                previous = stored.value(name);
+            isInGap = false;
+            continue;
+        }
+        if (lsn >= start)
             addMissingItem(check.missing, name);
+        if (!std::exchange(isInGap, true))
+            check.gaps.push_back({name, name, previous});
+        check.gaps.back().last = name;
     }
     return check;
 }

@@ -12,6 +12,7 @@ position=$(run_psql -c "
 WITH here AS MATERIALIZED (SELECT pg_current_wal_lsn() AS lsn, left(pg_walfile_name(pg_current_wal_lsn()), 8) AS timeline WHERE NOT pg_is_in_recovery())
 SELECT jsonb_build_object('lsn', lsn, 'timeline', timeline, 'segment_size', pg_size_bytes(current_setting('wal_segment_size')),
     'history', pg_read_file('pg_wal/' || timeline || '.history', 0, 1048576, true),
+    'promoted', floor(extract(epoch FROM (pg_stat_file('pg_wal/' || timeline || '.history', true)).modification))::bigint,
     'waiting', (SELECT jsonb_build_object('segment', min(right(left(name, 24), 16) COLLATE \"C\") FILTER (WHERE name ~ '^[0-9A-F]{24}[.]ready'),
             'history', jsonb_agg(left(name, 16)) FILTER (WHERE name LIKE '%.history.ready'))
         FROM pg_ls_archive_statusdir() WHERE lsn IS NOT NULL))
@@ -22,29 +23,28 @@ FROM here") || exit 0
 info=$(repository repo-get "backup/$stanza/backup.info" 2>/dev/null || repository repo-get "backup/$stanza/backup.info.copy") || exit 0
 # A backup from before a major upgrade has another database ID, and its WAL is in another directory.
 current=$(printf '%s\n' "$info" | sed -n 's/^db-id=//p')
-newest=$(printf '%s\n' "$info" | grep -E "^[0-9]{8}-[0-9]{6}F[^=]*=[{]${current:+.*\"db-id\":${current}[,\}]}" | tail -n 1)
+backups=$(printf '%s\n' "$info" | grep -E "^[0-9]{8}-[0-9]{6}F[^=]*=[{]${current:+.*\"db-id\":${current}[,\}]}") || :
+newest=$(printf '%s\n' "$backups" | tail -n 1)
 label=${newest%%=*}
-field() { printf '%s\n' "$newest" | sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
+# NAME [BACKUP]
+field() { printf '%s\n' "${2:-$newest}" | sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
 printf 'backup %s\n' "$label"
 
-# One directory holds 4 GiB of WAL. Only the newest 32 are listed.
+# One directory holds 4 GiB of WAL. Only the newest 32 are listed, and one from before the newest backup only if it is among the newest 12.
 archive() {
-    start=$(field backup-archive-start)
+    start=$(field backup-archive-start) oldest=$(field backup-archive-start "$(printf '%s\n' "$backups" | head -n 1)")
     ids=$(repository repo-ls --filter='^[0-9.]+-[0-9]+$' "archive/$stanza") || return
     path=archive/$stanza/$(printf '%s\n' "$ids" | sort -t - -k 2n | tail -n 1)
     entries=$(repository repo-ls "$path") || return
-    printf 'position %s\nstart %s\nstop %s\npath %s\n' "$position" "$start" "$(field backup-lsn-stop)" "$path"
+    printf 'position %s\nstart %s\noldest %s\nstop %s\npath %s\n' "$position" "$start" "$oldest" "$(field backup-lsn-stop)" "$path"
     printf '%s\n' "$entries" | sed 's/^/entry /'
-    count=0
-    for directory in $(printf '%s\n' "$entries" | grep -xE '[0-9A-F]{16}' | sort -r |
-        awk -v start="$start" '"x" substr($0, 1, 8) >= "x" substr(start, 1, 8) && "x" substr($0, 9) >= "x" substr(start, 9, 8)'); do
-        count=$((count + 1))
-        if [ "$count" -gt 32 ]; then
-            echo "unlisted $directory"
-            continue
-        fi
-        segments=$(repository repo-ls --filter='^[0-9A-F]{24}-[0-9a-f]{40}([.][a-z0-9]+)?$' "$path/$directory") || return
-        printf '%s\n' "$segments" | sed 's/-.*//; s/^/segment /'
+    printf '%s\n' "$entries" | grep -xE '[0-9A-F]{16}' | sort -r | awk -v start="$start" -v oldest="$oldest" '
+        function follows(name) { return "x" substr($0, 1, 8) >= "x" substr(name, 1, 8) && "x" substr($0, 9) >= "x" substr(name, 9, 8) }
+        follows(start) { print (++count <= 32 ? "list" : "unlisted"), $0; next }
+        follows(oldest) { print (++count <= 12 ? "list" : "older"), $0 }' | while read -r action directory; do
+        [ "$action" = list ] || { echo "$action $directory" && continue; }
+        segments=$(repository repo-ls --output=json --filter='^[0-9A-F]{24}-[0-9a-f]{40}([.][a-z0-9]+)?$' "$path/$directory") || exit
+        printf '%s\n' "$segments" | tr '}' '\n' | sed -n 's/.*"\([0-9A-F]\{24\}\)-.*"time":\([0-9]*\).*/segment \1 \2/p'
     done
 }
 

@@ -83,6 +83,14 @@ struct MissingItems {
     QString first;
 };
 
+/// Consecutive segments that the archive lacks.
+struct MissingWal {
+    QString first;
+    QString last;
+    qint64 after =
+        0; ///< when the last segment before them was archived on time, in seconds since the epoch; 0 = unknown
+};
+
 /// The WAL archive since the newest backup, compared with the primary's timeline history.
 struct ArchiveCheck {
     QString backup; ///< label; "" = there is no backup
@@ -93,8 +101,9 @@ struct ArchiveCheck {
     int newestTimeline = 0;      ///< in the archive
     /// Every later timeline has its history file, so a promotion selects an unused timeline ID.
     bool promotionSkipsThem = false;
-    bool partial = false; ///< the request limit left older directories unlisted
-    QString fault;        ///< why the check did not complete
+    bool partial = false;           ///< the request limit left older directories unlisted
+    QString fault;                  ///< why the check did not complete
+    std::vector<MissingWal> gaps{}; ///< oldest first; also before the newest backup, as far as that WAL was listed
 };
 
 /// The files in the newest backup's manifest, including those stored in the backups that it depends on.

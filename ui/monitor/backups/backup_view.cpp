@@ -34,6 +34,9 @@ std::vector<LeftBranch> leftBranchesOf(const ClusterMonitor &monitor)
 Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64 now)
 {
     const QString until = momentText(found.until);
+    if (!found.missing.isEmpty())
+        return stateChip(State::Problem,
+                         BackupView::tr("Restorable only up to %1: WAL %2 is missing").arg(until, found.missing));
     if (!found.archiving)
         return stateChip(State::Problem,
                          BackupView::tr("Restorable only up to %1: WAL %2 is not archived").arg(until, found.waitsFor));
@@ -204,6 +207,8 @@ void BackupView::showChips(qint64 now)
     since_->setChip(gaps == 0 ? stateChip(State::Ok, tr("Since %1").arg(since))
                               : stateChip(State::Warning,
                                           tr("Since %1, with %n gap(s) left by a restore", nullptr, gaps).arg(since)));
+    if (!found.gaps.empty())
+        since_->setChip(stateChip(State::Warning, tr("Since %1, with gaps: WAL is missing").arg(since)));
     count_->setChip(stateChip(
         found.full > 0 ? State::Ok : State::Problem,
         tr("%1 full, %2 differential, %3 incremental").arg(found.full).arg(found.differential).arg(found.incremental)));

@@ -193,7 +193,7 @@ void RestoreDialog::showRepository()
     const ClusterStatus status = monitor.status().withOnlyRepository(orderFor({}).repository);
     const qint64 now = QDateTime::currentSecsSinceEpoch();
     Restorable period = restorable(status, monitor.facts());
-    if (period.archiving) // the restore archives the current WAL first
+    if (period.archiving && period.missing.isEmpty()) // the restore archives the current WAL first
         period.until = QDateTime::fromSecsSinceEpoch(now, Qt::UTC);
     std::vector<BackupStatus> usable =
         choice() == Choice::Cluster ? std::vector<BackupStatus>() : status.earlierBackups;

@@ -26,6 +26,8 @@ for path; do case $path in --filter=*) filter=${path#*=} ;; --recurse) depth= ;;
 if [ -e "$path.denied" ]; then echo 'ERROR: [039]: HTTP request failed with 403' >&2; exit 39; fi
 case $* in
 *repo-get*) cat "$path" 2>/dev/null ;;
+*--output=json*) find "$path" -mindepth 1 -printf '%P %Ts\n' | while read -r name time; do
+    ! echo "$name" | grep -qE "$filter" || printf '"%s":{"type":"file","size":1,"time":%s},' "$name" "$time"; done ;;
 *) find "$path" -mindepth 1 $depth -printf '%P\n' 2>/dev/null | grep -E "$filter" || true ;;
 esac
 )sh");
@@ -72,14 +74,15 @@ group="postgres"
     void setPosition(const QByteArray &lsn, const QByteArray &waiting = "{}")
     {
         put("position", R"({"timeline": "00000002", "segment_size": 16777216, "history": "1\t0/6000100\tno target\n", )"
-                        R"("lsn": ")"
+                        R"("promoted": 4000000000, "lsn": ")"
                             + lsn + R"(", "waiting": )" + waiting + "}\n");
     }
     void setBackup(const QByteArray &start, const QByteArray &stop)
     {
-        put("backup/demo/backup.info", QByteArray("[backup:current]\n") + full + "={\"a\":1}\n" + differential
-                                           + R"(={"backup-archive-start":")" + start + R"(","backup-lsn-stop":")" + stop
-                                           + "\"}\n\n[cipher]\ncipher-pass=\"KEY\"\n");
+        put("backup/demo/backup.info",
+            QByteArray("[backup:current]\n") + full + R"(={"backup-archive-start":"000000010000000000000004"})" + '\n'
+                + differential + R"(={"backup-archive-start":")" + start + R"(","backup-lsn-stop":")" + stop
+                + "\"}\n\n[cipher]\ncipher-pass=\"KEY\"\n");
     }
 
     HealthFacts check()
@@ -124,7 +127,11 @@ TEST_F(RepositoryCheck, FindsMissingSegmentsAndHistoryFiles)
     EXPECT_EQ(check().archive.missing.count, 4);
 
     setBackup("000000020000000000000009", "0/9000100");
-    EXPECT_EQ(check().archive.missing.count, 0) << "a new backup resolves it";
+    const ArchiveCheck later = check().archive;
+    EXPECT_EQ(later.missing.count, 0) << "a new backup resolves it";
+    ASSERT_EQ(later.gaps.size(), 2U);
+    EXPECT_EQ(later.gaps[0].first + later.gaps[0].last, "000000010000000000000005000000020000000000000006");
+    EXPECT_EQ(later.gaps[0].after, QFileInfo(folder_.filePath(segment(1, 4))).lastModified().toSecsSinceEpoch());
 }
 
 TEST_F(RepositoryCheck, FilesThatWaitForTheArchiverAreNotMissing)
