@@ -2852,10 +2852,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Leader hat gewechselt, bevor dieses WAL archiviert wurde</translation>
     </message>
     <message>
-        <source>Keep these files. They are archived automatically when the member is streaming and the repository responds.</source>
-        <translation>Bewahren Sie diese Dateien auf. Sie werden automatisch archiviert, sobald das Mitglied streamt und das Repository antwortet.</translation>
-    </message>
-    <message>
         <source>Check that these consumers have reconnected, and that they confirm the changes that they receive.</source>
         <translation>Prüfen Sie, ob sich diese Konsumenten wieder verbunden haben und die empfangenen Änderungen bestätigen.</translation>
     </message>
@@ -3218,6 +3214,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Stop the member with howdahctl stop PROJECT %1 patroni, and read the kernel log. Unmount %2 and repair it, then run howdahctl start PROJECT %1 patroni. If the disk is lost, replace it and deploy.</source>
         <translation>Stoppen Sie das Mitglied mit howdahctl stop PROJECT %1 patroni und lesen Sie das Kernel-Log. Hängen Sie %2 aus, reparieren Sie es und führen Sie dann howdahctl start PROJECT %1 patroni aus. Ist die Festplatte verloren, ersetzen Sie sie und stellen Sie erneut bereit.</translation>
+    </message>
+    <message>
+        <source>Keep these files. They are archived automatically when the repository responds.</source>
+        <translation>Bewahren Sie diese Dateien auf. Sie werden automatisch archiviert, sobald das Repository antwortet.</translation>
+    </message>
+    <message>
+        <source>%1 archives and replays WAL with plain pgBackRest, because Howdah&apos;s program cannot start.</source>
+        <translation>%1 archiviert WAL und spielt es direkt mit pgBackRest ein, weil das Programm von Howdah nicht starten kann.</translation>
+    </message>
+    <message>
+        <source>a failover can wait for a repository that does not respond, and leave a gap in the archive</source>
+        <translation>ein Failover kann auf ein Repository warten, das nicht antwortet, und eine Lücke im Archiv hinterlassen</translation>
+    </message>
+    <message>
+        <source>Run %1 %2 check on %3 to see the error. A deployment installs the program again.</source>
+        <translation>Führen Sie %1 %2 check auf %3 aus, um den Fehler zu sehen. Eine Bereitstellung installiert das Programm erneut.</translation>
     </message>
 </context>
 <context>

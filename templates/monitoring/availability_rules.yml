@@ -163,7 +163,14 @@ groups:
     labels: {severity: problem}
     annotations:
       summary: "[[ $labels.host ]] keeps unarchived WAL from before a change of leader. Files: [[ $value ]]."
-      next_step: "Check the repository, and that the member is streaming. Do not delete these files."
+      next_step: "Check the repository. Do not delete these files."
+  - alert: wal-command
+    expr: max by (cluster, host) (howdah_member_wal_command_fails{{node}}) == 1
+    for: 2m
+    labels: {severity: warning}
+    annotations:
+      summary: "[[ $labels.host ]] archives and replays WAL with plain pgBackRest, because Howdah's program cannot start."
+      next_step: "Run howdahctl status for the command that shows the error."
   - alert: no-connections
     expr: |
       count by (cluster, host) (howdah_postgres_up{{node}} == 0 or howdah_postgres_connections{{node}} >= howdah_postgres_connection_limit{{node}})

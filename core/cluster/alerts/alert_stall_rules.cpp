@@ -123,15 +123,24 @@ void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
         else if (!report.faults.empty() && !report.isFenced)
             found.push_back(stallAlert(input, member.name, report));
         if (report.backlogFiles > 0)
-            found.push_back(
-                alertOn(member.name, AlertKind::WalBacklog,
-                        report.backlogSince.secsTo(input.now) < sight.limits.archivingLate ? AlertLevel::Warning
-                                                                                           : AlertLevel::Problem,
-                        AlertText::tr("%1 keeps unarchived WAL in %2 (files: %3).")
-                            .arg(member.name, report.backlogDirectory, QString::number(report.backlogFiles)),
-                        AlertText::tr("the leader changed before this WAL was archived"),
-                        AlertText::tr("Keep these files. They are archived automatically when the member is streaming "
-                                      "and the repository responds.")));
+            found.push_back(alertOn(
+                member.name, AlertKind::WalBacklog,
+                report.backlogSince.secsTo(input.now) < sight.limits.archivingLate ? AlertLevel::Warning
+                                                                                   : AlertLevel::Problem,
+                AlertText::tr("%1 keeps unarchived WAL in %2 (files: %3).")
+                    .arg(member.name, report.backlogDirectory, QString::number(report.backlogFiles)),
+                AlertText::tr("the leader changed before this WAL was archived"),
+                AlertText::tr("Keep these files. They are archived automatically when the repository responds.")));
+        if (report.walCommandFails)
+            found.push_back(alertOn(
+                member.name, AlertKind::WalCommand, AlertLevel::Warning,
+                AlertText::tr(
+                    "%1 archives and replays WAL with plain pgBackRest, because Howdah's program cannot start.")
+                    .arg(member.name),
+                AlertText::tr(
+                    "a failover can wait for a repository that does not respond, and leave a gap in the archive"),
+                AlertText::tr("Run %1 %2 check on %3 to see the error. A deployment installs the program again.")
+                    .arg(MemberCheckNames::walProgram, input.project.cluster, member.name)));
         if (!report.disconnected.isEmpty() && report.disconnectedAt.secsTo(input.now) < rememberedSeconds)
             found.push_back(alertOn(member.name, AlertKind::ConsumerDisconnected, AlertLevel::Notice,
                                     disconnectedConsumersText(member.name, report), {},

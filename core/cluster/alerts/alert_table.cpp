@@ -107,6 +107,7 @@ const std::vector<AlertDefinition> &alertDefinitions()
         {AlertKind::MemberFenced, "member-fenced", Logs},
         {AlertKind::MemberCheck, "member-check", None, Never, "If the check has stopped, `metrics-missing` fires."},
         {AlertKind::WalBacklog, "wal-backlog"},
+        {AlertKind::WalCommand, "wal-command"},
         {AlertKind::ConsumerDisconnected, "consumer-disconnected", None, Never,
          "If the consumer stays away, `slot-retention` fires."},
         {AlertKind::ScheduledSwitchover, "scheduled-switchover", CancelSwitchover, Never, "It is only a reminder."},

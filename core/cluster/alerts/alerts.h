@@ -98,6 +98,7 @@ enum class AlertKind {
     MemberFenced,
     MemberCheck,
     WalBacklog,
+    WalCommand,
     ConsumerDisconnected,
     ScheduledSwitchover,
     SiteTwoWriters,

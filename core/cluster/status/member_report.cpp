@@ -62,6 +62,7 @@ MemberReport memberReport(const QString &cluster, const HostFacts &facts)
     report.backlogFiles = json[u"backlog"][u"files"].toInt();
     report.backlogDirectory = reportedText(json[u"backlog"][u"directory"]);
     report.backlogSince = reportedTime(json[u"backlog"][u"since"]);
+    report.walCommandFails = json[u"wal_command_fails"].toBool();
     return report;
 }
 

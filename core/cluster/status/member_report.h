@@ -33,6 +33,7 @@ struct MemberReport {
     int backlogFiles = 0; ///< unarchived WAL from its time as the leader
     QString backlogDirectory{};
     QDateTime backlogSince{};
+    bool walCommandFails = false; ///< archive_command and restore_command cannot run their Python program
 
     [[nodiscard]] const MemberFault *failedDisk() const
     {

@@ -5,6 +5,7 @@
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/layout/disk_layout.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
@@ -22,11 +23,12 @@ namespace {
 
 constexpr auto memberFileHeader = "# Written by Howdah.\n";
 
-ManagedFile memberLauncher(const QString &path, const char *options, const char *module)
+ManagedFile memberLauncher(const QString &path, const char *options, const char *module,
+                           const char *script = "run_member_program.sh")
 {
     const QString text = QStringLiteral("#!/bin/sh\n%1program='%2%3 howdah.%4'\n%5")
                              .arg(QLatin1String(memberFileHeader), QLatin1String(options), MemberCheckNames::moduleFile,
-                                  QLatin1String(module), hostScript("run_member_program.sh"));
+                                  QLatin1String(module), hostScript(script));
     return {.path = path, .content = Secret(text.toUtf8()), .mode = 0755};
 }
 
@@ -38,7 +40,7 @@ const std::vector<ManagedFile> &memberProgramFiles()
     constexpr auto check = "member.check";
     static const std::vector<ManagedFile> all{
         {MemberCheckNames::moduleFile, Secret(memberFileHeader + hostProgramFile({wal, site, check}).toUtf8())},
-        memberLauncher(MemberCheckNames::walProgram, "-S ", wal),
+        memberLauncher(MemberCheckNames::walProgram, "-S ", wal, "wal_command.sh"),
         memberLauncher(MemberCheckNames::siteProgram, "", site),
         memberLauncher(MemberCheckNames::finalWalProgram, "", "member.final_wal"), // the member check imports it
         memberLauncher(MemberCheckNames::program, "", check)};
@@ -72,6 +74,8 @@ QByteArray memberCheckSettings(const PlanContext &context, const Host &host)
                          {"archives", project.backup.type != RepositoryType::None},
                          {"self_fencing", project.patroni.selfFencing},
                          {"state_directory", MemberCheckNames{project.cluster}.stateDirectory()}};
+    if (const QString wal = walDirectory(project); !wal.isEmpty())
+        settings.insert(u"wal", wal);
     if (hasPeerSite(project))
         settings.insert(u"peer", peerSettings(project));
     return memberFileHeader + QJsonDocument(settings).toJson();

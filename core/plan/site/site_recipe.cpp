@@ -43,8 +43,11 @@ std::vector<ManagedFile> peerFiles(const PlanContext &context, const Host &membe
         std::ranges::copy(repositoryFiles(repository, secrets, ca), std::back_inserter(files));
     }
     TemplateValues values;
-    values.text = {{QStringLiteral("stanza"), project.peerSite.cluster},
-                   {QStringLiteral("pg_path"), context.dataDirectory(member)}};
+    values.text = {
+        {QStringLiteral("stanza"), project.peerSite.cluster},
+        {QStringLiteral("download_processes"), QString::number(walDownloadProcesses(context.factsOf(member)))},
+        {QStringLiteral("lock_path"), context.paths.backupLogs(context.dataParent(member))},
+        {QStringLiteral("pg_path"), context.dataDirectory(member)}};
     for (const char *command : {"info", "archive-get"})
         values.lists[QStringLiteral("commands")].push_back(
             {{QStringLiteral("command"), QLatin1String(command)},

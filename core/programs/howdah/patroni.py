@@ -45,6 +45,7 @@ class Member(NamedTuple):
     url: str = ""  # of its REST API, without a path
     role: str = ""
     timeline: int = 0
+    version: List[int] = []  # of Patroni
 
 
 class Cluster(NamedTuple):
@@ -57,6 +58,7 @@ class Cluster(NamedTuple):
     synchronous_standbys: List[str]  # in lower case
     quorum: int
     forks: Dict[int, int]  # the LSN at which each earlier timeline ends
+    system: int = 0  # the system identifier
 
     def member(self, name: str) -> Member:
         return self.members.get(name, Member())
@@ -108,7 +110,10 @@ def parse_status(body: Json, holds_lock: bool) -> Status:
 def parse_cluster(keys: Dict[str, Any]) -> Cluster:
     members = {
         key.partition("/")[2]: Member(
-            value.get("api_url", "").rpartition("/")[0], value.get("role", ""), int(value.get("timeline") or 0)
+            value.get("api_url", "").rpartition("/")[0],
+            value.get("role", ""),
+            int(value.get("timeline") or 0),
+            [int(part) for part in re.findall(r"\d+", value.get("version", ""))],
         )
         for key, value in keys.items()
         if key.startswith("members/") and isinstance(value, dict)
@@ -122,6 +127,7 @@ def parse_cluster(keys: Dict[str, Any]) -> Cluster:
         synchronous_standbys=(sync.get("sync_standby") or "").lower().split(","),
         quorum=sync.get("quorum") or 0,
         forks={timeline: lsn for timeline, lsn, *_ in json.loads(keys.get("history") or "[]")},
+        system=int(keys.get("initialize") or 0),
     )
 
 

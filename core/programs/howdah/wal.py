@@ -1,5 +1,6 @@
 """The names and the binary formats of WAL files, the control file and replication slots."""
 
+import os
 import re
 import struct
 from typing import List, NamedTuple
@@ -7,6 +8,7 @@ from typing import List, NamedTuple
 SEGMENT = re.compile(r"[0-9A-F]{24}$")
 TIMELINE_DIGITS = 8  # at the start of the name of a segment or a history file
 DEFAULT_SEGMENT_SIZE = 16 << 20
+DIFFERENT_COPY = 45  # pgBackRest's exit code if the archive has the file with other contents
 
 # Of 64-bit fields. They are the same in every supported version of PostgreSQL.
 CONTROL_SYSTEM_OFFSET = 0  # ControlFileData.system_identifier
@@ -14,6 +16,7 @@ CONTROL_REDO_OFFSET = 40  # ControlFileData.checkPointCopy.redo
 CONTROL_TIMELINE_OFFSET = 48  # ControlFileData.checkPointCopy.ThisTimeLineID, which has 32 bits
 PAGE_ADDRESS_OFFSET = 8  # XLogPageHeaderData.xlp_pageaddr
 PAGE_SYSTEM_OFFSET = 24  # XLogLongPageHeaderData.xlp_sysid
+PAGE_SEGMENT_SIZE_OFFSET = 32  # XLogLongPageHeaderData.xlp_seg_size, which has 32 bits
 SLOT_RESTART_OFFSET = 96  # ReplicationSlotOnDisk.slotdata.restart_lsn
 
 
@@ -23,11 +26,6 @@ class Fork(NamedTuple):
     timeline: int
     lsn: int
     reason: str
-
-
-class SegmentHeader(NamedTuple):
-    address: int
-    system: int
 
 
 def parse_lsn(text: str) -> int:
@@ -88,5 +86,18 @@ def read_restart_lsn(data: str, slot: str) -> int:
     return read_number("%s/pg_replslot/%s/state" % (data, slot), SLOT_RESTART_OFFSET)
 
 
-def read_segment_header(path: str) -> SegmentHeader:
-    return SegmentHeader(read_number(path, PAGE_ADDRESS_OFFSET), read_number(path, PAGE_SYSTEM_OFFSET))
+def is_valid_segment(path: str, system: int) -> bool:
+    """A recycled segment still has the page address of its former name."""
+    size = os.path.getsize(path)
+    return (
+        size >= 1 << 20
+        and read_number(path, PAGE_SEGMENT_SIZE_OFFSET, "=I") == size
+        and read_number(path, PAGE_SYSTEM_OFFSET) == system
+        and read_number(path, PAGE_ADDRESS_OFFSET) == segment_number(os.path.basename(path), size) * size
+    )
+
+
+def prefetch_option(spool: str) -> str:
+    """Limits the queue of an asynchronous archive-get by the free space. pgBackRest always allows two segments."""
+    disk = os.statvfs(spool if os.path.exists(spool) else "/")
+    return "--archive-get-queue-max=%dMB" % max(1, min(1024, disk.f_bavail * disk.f_frsize // 8 >> 20))

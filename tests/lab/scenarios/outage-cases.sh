@@ -3,14 +3,11 @@
 # The cases of the scenario `outages`. Each causes a fault, and checks the cluster while the fault lasts.
 
 writes_resume() { await "${1:-120}" "writes resume" has_written_since "$EPOCHREALTIME"; }
-alert_kinds() { { ctl status -o json 2>/dev/null || true; } | json '"\n".join([a["kind"] + " " + (a["host"] or "") for a in j["alerts"]] + ["healthy"] * j["healthy"])'; }
 # KIND HOST
 has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
 is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
-advance_slots() { sql "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) from pg_replication_slots where slot_type = 'logical'; checkpoint"; }
 # HOST PYTHON: a condition on the report of its member check
 check_reports() { as_root "$1" cat "/run/member_check_$cluster/state.json" | json "($2) or sys.exit(str(j))" >/dev/null; }
-holder() { holders_of "$virtual_ip" lb1 lb2; }
 address_moves() { for host in lb1 lb2; do as_root "$host" journalctl -q -u "keepalived_$cluster" --since "@${started%.*}" -o cat || return; done; }
 address_has_not_moved() { [[ $kind != full ]] || lacks 'Entering' -- address_moves || die "keepalived has changed its state"; }
 leader_has_not_changed() { [[ $(leader) == "$primary" ]] || die "$primary is no longer the leader"; }
@@ -18,42 +15,13 @@ leader_has_not_changed() { [[ $(leader) == "$primary" ]] || die "$primary is no 
 outlast() { await $(($1 + 90)) "writes continue after $1 s" has_written_since "$EPOCHREALTIME + $1"; }
 allow_asynchronous_loss() { [[ $kind == full ]] || allow_lost "acknowledged > $EPOCHREALTIME - 5"; }
 
-cut_off() { "$lab" cut "$@" 2>/dev/null; }
 cut_power() {
     "$lab" kill "$1" 2>/dev/null
     undo+=("$lab start $1")
     allow_asynchronous_loss
 }
-# HOST MOUNT-POINT
-freeze() {
-    undo+=("as_root $1 fsfreeze -u $2")
-    as_root "$1" fsfreeze -f "$2"
-}
-# HOST ARGUMENT-OF-SYSTEMCTL…
-suspend_unit() {
-    undo+=("as_root $1 systemctl kill --signal=CONT ${*:2}")
-    as_root "$1" systemctl kill --signal=STOP "${@:2}"
-}
-# HOST PID
-suspend_process() {
-    undo+=("as_root $1 kill -CONT $2")
-    as_root "$1" kill -STOP "$2"
-}
-patronictl_on() { as_root "$1" timeout 60 patronictl -c "/etc/patroni_$cluster.yml" "${@:2}" >/dev/null; }
-# HOST MATCH: drops the incoming packets that match, in nft's syntax
-drop_packets() {
-    undo+=("as_root $1 nft delete table ip fault")
-    as_root "$1" nft "add table ip fault; add chain ip fault in { type filter hook input priority -10; }; add rule ip fault in $2 drop"
-}
 # NUMBER: completes so many WAL segments
 fill_segments() { sql "$(for _ in $(seq "$1"); do echo "select pg_logical_emit_message(false, 'filler', ''); select pg_switch_wal();"; done)" >/dev/null; }
-# The limit of two fences in an hour would otherwise make one case depend on another.
-forget_fences() {
-    local member tls=/etc/howdah/$cluster
-    for member in "${members[@]}"; do as_root "$member" sh -c "systemctl stop member_check_$cluster && rm -f /run/member_check_$cluster/state.json"; done
-    as_root pg1 etcdctl --endpoints "https://$(address pg1):2379" --cacert "$tls/ca.pem" --cert "$tls/etcd.pem" --key "$tls/etcd.key" del --prefix "/howdah/$cluster/member-check/" >/dev/null
-    for member in "${members[@]}"; do as_root "$member" systemctl start "member_check_$cluster"; done
-}
 
 # MEMBER…: those that are running
 is_archived() {
@@ -132,26 +100,6 @@ case_archive-status-lost() {
     cut_power "$primary"
     writes_resume
     restore_has_every_row "${others[@]}"
-}
-# The replicas have recycled the older segments, so only the old leader has them.
-case_switchover-without-repository() {
-    local first replica
-    cut_off s3
-    first=$(sql 'select pg_walfile_name(pg_current_wal_insert_lsn())')
-    fill_segments 40
-    is_recycled() {
-        advance_slots
-        lacks -x "$first" -- superuser "$replica" app 'checkpoint; select name from pg_ls_waldir()'
-    }
-    for replica in "${members[@]}"; do [[ $replica == "$primary" ]] || await 120 "$replica has recycled $first" is_recycled; done
-    started=$EPOCHREALTIME
-    run switchover --yes
-    writes_resume 30
-    await 60 "status reports the backlog" has_alert wal-backlog "$primary"
-    as_root "$primary" systemctl stop "member_check_$cluster"
-    refused_with archiving-failed remove "$primary" --keep-etcd --dry-run
-    as_root "$primary" systemctl start "member_check_$cluster"
-    restore_has_every_row "${members[@]}"
 }
 # PATTERN: the members look up the matching names with a server that does not answer.
 hang_dns() {

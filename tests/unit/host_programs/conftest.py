@@ -14,7 +14,7 @@ import pytest
 
 CORE = pathlib.Path(__file__).parents[3] / "core"
 sys.path.insert(0, str(CORE / "programs"))
-BIN = max(glob.glob("/usr/lib/postgresql/*/bin/pg_upgrade")).rpartition("/")[0]
+BIN = os.environ.get("HOWDAH_BIN") or max(glob.glob("/usr/lib/postgresql/*/bin/pg_upgrade")).rpartition("/")[0]
 VERSION = int(BIN.split("/")[-2])
 ACCOUNT = dict(user="postgres", group="postgres", extra_groups=[]) if os.getuid() == 0 else {}
 ENVIRONMENT = {"PATH": BIN + ":/usr/bin:/bin", "LC_ALL": "C.UTF-8", "PGUSER": "postgres"}
@@ -34,6 +34,14 @@ def await_true(condition, seconds=60):
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.05)
+
+
+def install_wal_command(root):
+    """Next to the copy of the package. Returns the command."""
+    (root / "program.py").write_text("import runpy\nrunpy.run_module('howdah.member.wal_transfer', run_name='__main__')\n")
+    script, library = ((CORE / name).read_text() for name in ("plan/member_check/wal_command.sh", "tools/scripts/patroni_python.sh"))
+    (root / "pgbackrest-wal").write_text(f"program={root}/program.py\n" + script.replace(". core/tools/scripts/patroni_python.sh", library))
+    return f"sh {root}/pgbackrest-wal"
 
 
 class Result:

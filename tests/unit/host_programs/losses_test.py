@@ -7,7 +7,7 @@ import pytest
 
 from conftest import Member, await_true, call
 from howdah.member import final_wal
-from howdah.member.backlog import Wal
+from howdah.member.wal_directory import Wal
 from howdah.member.losses import update_reports
 
 INSERT = "INSERT INTO rows VALUES (repeat(md5(random()::text), 200)) RETURNING txid_current();\n"

@@ -1,39 +1,75 @@
-"""A member's restore_command under a real standby, because it relies on the order in which PostgreSQL requests files."""
+"""A member's restore_command under a real standby, because it relies on the order in which PostgreSQL requests files.
 
-from conftest import Member, call
-
-PGBACKREST = """#!/bin/bash
-[ "$1" != version ] || exec echo pgBackRest 2.55.1
-exec cp "${0%/*}/archive/${*: -2:1}" "${*: -1}"
+The scenario `postgres-versions` runs this file with each supported major version.
 """
 
+import re
 
-def test_a_standby_skips_what_the_old_leader_archived_after_the_failover(member, request):
-    root = member.home.parent
-    (root / "pgbackrest").write_text(PGBACKREST)
-    (root / "pgbackrest").chmod(0o755)
-    call("mkdir", root / "archive")
+import pytest
 
-    def start_standby(name, upstream, settings=""):
-        standby = Member(root / name, member.home / "backup", f"primary_conninfo = 'host={upstream.home}'\n{settings}")
-        request.addfinalizer(lambda: standby.stop("immediate"))
+from conftest import Member, await_true, call, install_wal_command
+
+PGBACKREST = '#!/bin/bash\nexec cp "${0%/*}/archive/${*: -2:1}" "${*: -1}"\n'
+
+
+class Cluster:
+    def __init__(self, first, request):
+        self.first, self.root, self.request = first, first.home.parent, request
+        (self.root / "pgbackrest").write_text(PGBACKREST)
+        (self.root / "pgbackrest").chmod(0o755)
+        call("mkdir", self.root / "archive")
+        first.sql("CREATE TABLE rows (name text)")
+        first.back_up()
+        call("touch", first.home / "backup/standby.signal")
+        self.restore_command = f"restore_command = 'PATH={self.root}:$PATH {install_wal_command(self.root)} demo archive-get %f %p'"
+
+    def start_standby(self, name, upstream, settings=""):
+        settings = f"primary_conninfo = 'host={upstream.home}'\nwal_retrieve_retry_interval = 100\n{settings}"
+        standby = Member(self.root / name, self.first.home / "backup", settings)
+        self.request.addfinalizer(lambda: standby.stop("immediate"))
         return standby
 
-    def archive_row(name):
-        segment = member.sql(f"INSERT INTO rows VALUES ('{name}'); SELECT pg_walfile_name(pg_switch_wal())")
-        call("cp", member.data / "pg_wal" / segment, root / "archive")
+    def archive_row(self, name):
+        segment = self.first.sql(f"INSERT INTO rows VALUES ('{name}'); SELECT pg_walfile_name(pg_switch_wal())")
+        call("cp", self.first.data / "pg_wal" / segment, self.root / "archive")
 
-    member.sql("CREATE TABLE rows (name text)")
-    member.back_up()
-    call("touch", member.home / "backup/standby.signal")
-    leader = start_standby("leader", member)
-    archive_row("archived")
-    member.sql("INSERT INTO rows VALUES ('before')")
-    leader.await_value("SELECT count(*) FROM rows", "2")
+
+@pytest.fixture
+def cluster(member, request):
+    return Cluster(member, request)
+
+
+def test_a_standby_skips_what_the_old_leader_archived_after_the_failover(cluster):
+    leader = cluster.start_standby("leader", cluster.first)
+    cluster.archive_row("archived")
+    cluster.archive_row("archived too")
+    cluster.first.sql("INSERT INTO rows VALUES ('before')")
+    leader.await_value("SELECT count(*) FROM rows", "3")
     leader.sql("SELECT pg_promote(); INSERT INTO rows VALUES ('new'); CHECKPOINT")  # recycles the first segment
-    call("cp", leader.data / "pg_wal/00000002.history", root / "archive")
-    archive_row("abandoned")
+    call("cp", leader.data / "pg_wal/00000002.history", cluster.root / "archive")
+    cluster.archive_row("abandoned")
 
-    replica = start_standby("replica", leader, f"restore_command = 'PATH={root}:$PATH PYTHONPATH={root} python3 -B -m howdah.member.wal_transfer demo archive-get %f %p'")
-    replica.await_value("SELECT count(*) FROM rows", "3")
-    assert replica.sql("SELECT name FROM rows ORDER BY 1").split() == ["archived", "before", "new"]
+    replica = cluster.start_standby("replica", leader, cluster.restore_command)
+    replica.await_value("SELECT count(*) FROM rows", "4")
+    assert replica.sql("SELECT string_agg(name, ',' ORDER BY name) FROM rows") == "archived,archived too,before,new"
+
+
+@pytest.mark.parametrize("is_cached, timeline", [(False, "00000002"), (True, "00000003")])
+def test_a_cached_timeline_is_skipped_by_a_promotion_but_never_followed(cluster, is_cached, timeline):
+    """Without the cache, the number of a timeline that the repository lacks is used twice."""
+    standby = cluster.start_standby("standby", cluster.first, cluster.restore_command)
+    cluster.archive_row("archived")
+    cluster.first.sql("INSERT INTO rows VALUES ('streamed')")
+    standby.await_value("SELECT count(*) FROM rows", "2")
+    if is_cached:
+        (histories,) = standby.home.glob("wal_transfer_demo/history-*")
+        call("tee", histories / "00000002.history", stdin="1\t1/0\tan end that this standby has not reached\n")
+    standby.stop()
+    cluster.first.stop()
+    standby.start()
+    log = standby.home / "log"
+    earlier = len(log.read_text())
+    await_true(lambda: len(re.findall("could not connect to the primary", log.read_text()[earlier:])) >= 2)
+    standby.sql("SELECT pg_promote()")
+    assert standby.sql("SELECT left(pg_walfile_name(pg_current_wal_lsn()), 8), count(*) FROM rows") == timeline + "|2"
+    assert re.findall(r"(?m)^\d+", (standby.data / f"pg_wal/{timeline}.history").read_text()) == ["1"]

@@ -165,7 +165,8 @@ TEST(HostScripts, tools_are_called_from_one_place)
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
-    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"), "core/tools/scripts/pgbackrest.sh\n"
+    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"), "core/plan/member_check/wal_command.sh\n"
+                                                                        "core/tools/scripts/pgbackrest.sh\n"
                                                                         "templates/pgbackrest_CLUSTER@.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"
                                                                      "templates/give-back\n"

@@ -22,6 +22,11 @@ class Divergence(unittest.TestCase):
         self.assertEqual(missed_timeline("pg2", 200, parse_cluster(KEYS)), 0)
         self.assertEqual(missed_timeline("pg1", 201, parse_cluster(KEYS)), 0)
 
+    def test_only_with_a_patroni_that_does_not_notice_it(self):
+        for version, missed in (("3.0.2", 3), ("4.0.7", 3), ("4.0.8", 0), ("4.1.0", 3), ("4.1.1", 0)):
+            keys = KEYS | {"members/pg2": KEYS["members/pg2"] | {"version": version}}
+            self.assertEqual(missed_timeline("pg2", 201, parse_cluster(keys)), missed, version)
+
     def test_only_under_a_synchronous_primary(self):
         for change in (
             {"config": {}},

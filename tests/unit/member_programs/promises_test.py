@@ -7,11 +7,13 @@ import pathlib
 import tarfile
 from unittest import mock
 
-from howdah.member.backlog import Wal, archive_backlog, waiting_in
+from howdah.member.backlog import ends_in
+from howdah.member.backlog_watch import archive_backlog
 from howdah.member.check import MemberCheck
 from howdah.member.evidence import Activity, Evidence
 from howdah.member.fence import Fence
 from howdah.member.settings import read_settings
+from howdah.member.wal_directory import Wal, waiting_in
 from howdah.site.state import Peer, followed_hosts, is_promoted_by_hand, is_standby, is_superseded, state_of
 
 STORED = pathlib.Path(__file__).parents[2] / "cases/promises/stored/5e7c190b"
@@ -57,6 +59,6 @@ def test_the_backlog_is_archived_unchanged(tmp_path, monkeypatch):
     files = sorted(tmp_path.glob("wal_transfer_east/backlog-*/*"))
     checksums = [hashlib.sha1(file.read_bytes()).hexdigest() for file in files]
     wal = Wal("east", f"{tmp_path}/data_east")
-    archive_backlog(wal)
+    archive_backlog(wal.pgbackrest(), wal.backlog, ends_in(wal.file("00000006.history")), set())
     assert (tmp_path / "pgbackrest.pushed").read_text().split()[::2] == checksums
     assert (len(checksums), waiting_in(wal.backlog)) == (4, [])

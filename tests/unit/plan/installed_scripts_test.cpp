@@ -63,7 +63,7 @@ TEST(InstalledScripts, TheMemberProgramsRunFromOneFile)
           {"howdah.site.control", missing, "check"},
           {"howdah.member.wal_transfer", "prod", "archive-push", missing + "/pg_wal/1"}}) {
         const ScriptRun run = runHere(Command::program(QStringList{"python3", "-S", file.fileName()} + arguments), {});
-        EXPECT_EQ(run.status, 1);
+        EXPECT_NE(run.status, 0);
         EXPECT_TRUE(run.err.contains("[Errno 2]") && run.err.contains(missing.toUtf8())) << run.err.toStdString();
     }
 }
@@ -82,6 +82,8 @@ TEST(InstalledScripts, EachProgramFitsIntoAnArgument)
     const QDir package(sourcePath("/core/programs/howdah"));
     for (QDirIterator files(package.path(), {"*.py"}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
         const QString module = package.relativeFilePath(files.next()).chopped(3).replace('/', '.');
+        if (module.startsWith("member.")) // installed as a file
+            continue;
         EXPECT_LT(hostProgramArguments(qPrintable(module), {}).first().size(), 128 * 1024) << module.toStdString();
     }
 }

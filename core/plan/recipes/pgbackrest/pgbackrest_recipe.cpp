@@ -74,6 +74,7 @@ QByteArray configText(const PlanContext &context, const Host &host)
     values.text = {
         {QStringLiteral("repositories"), QString::fromUtf8(repositories.chopped(1))},
         {QStringLiteral("process_max"), QString::number(std::clamp(context.factsOf(host).cores / 2, 1, 8))},
+        {QStringLiteral("download_processes"), QString::number(walDownloadProcesses(context.factsOf(host)))},
         {QStringLiteral("log_path"), context.backupLogDirectory(host)},
         {QStringLiteral("lock_path"), context.paths.backupLogs(context.dataParent(host))},
         {QStringLiteral("stanza"), project.cluster},

@@ -124,6 +124,11 @@ std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Sec
     return {{repositoryCaFile(repository), Secret(ca)}};
 }
 
+int walDownloadProcesses(const HostFacts &facts)
+{
+    return std::clamp(facts.cores, 4, 8);
+}
+
 QStringList repositoryFilePaths(const Repository &repository)
 {
     return {repositoryCaFile(repository), sftpKeyFile(repository), repositoryFile(repository, knownHostsSuffix)};

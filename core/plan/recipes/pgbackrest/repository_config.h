@@ -14,6 +14,9 @@ namespace howdah {
 [[nodiscard]] QByteArray writableRepositoryConfig(const Repository &repository, const Secrets &secrets,
                                                   bool blockIncremental);
 
+/// process-max for archive-get. Its processes mostly wait for the repository, so even a small host has several.
+[[nodiscard]] int walDownloadProcesses(const HostFacts &facts);
+
 /// The files that those lines name. `ca` is the content of caFileOf(repository).
 [[nodiscard]] std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Secrets &secrets,
                                                        const QByteArray &ca);

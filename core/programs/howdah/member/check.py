@@ -4,12 +4,13 @@ state directory.
 
 import json
 import os
+import subprocess
 import sys
 import threading
 import time
 from typing import Any, Callable, Dict, Union
 
-from howdah.member.backlog import Wal, archive_backlog, waiting_in
+from howdah.member.backlog_watch import BacklogWatch
 from howdah.member.divergence import DivergenceWatch
 from howdah.member.evidence import Evidence, Fault
 from howdah.member.fence import WATCH_PERIOD, Fence
@@ -20,6 +21,7 @@ from howdah.member.processes import log, read, replace_file
 from howdah.member.settings import Settings, read_settings
 from howdah.member.shutdown import ShutdownWatch
 from howdah.member.timelines import SharedHistories, cache_archived_histories
+from howdah.member.wal_directory import WAL_COMMAND, Wal
 from howdah.site.watch import SiteWatch
 
 
@@ -51,6 +53,7 @@ def metrics(state: Dict[str, Any]) -> str:
         "primary %d" % (state["primary"] and not is_fenced),
         "fenced %d" % is_fenced,
         "backlog_files %d" % state["backlog"].get("files", 0),
+        "wal_command_fails %d" % state["wal_command_fails"],
     ]
     return "".join("howdah_member_%s\n" % line for line in lines)
 
@@ -67,7 +70,8 @@ class MemberCheck:
         self.divergence = DivergenceWatch(settings, self.activity, settings.etcd())
         self.primary, self.losses = PrimaryWatch(settings), LossWatch(settings, self.activity)
         self.site = SiteWatch(settings, self.activity) if settings.peer else None
-        self.backlog: Dict[str, Any] = self.state.get("backlog", {})
+        self.backlog = BacklogWatch(settings, self.activity, self.state.get("backlog", {}))
+        self.wal_command_fails = False
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
 
     def probe_disks(self) -> None:
@@ -95,22 +99,9 @@ class MemberCheck:
             replace_file(self.settings.state_directory + "/lost-leader", str(position))
         self.lost_leader = position
 
-    def count_backlog(self) -> None:
-        """A backlog outlasts the data directory, for example during a reinitialization."""
-        has_data = os.path.exists(self.settings.data + "/global/pg_control")
-        directory = (
-            Wal(self.settings.cluster, self.settings.data).backlog if has_data else self.backlog.get("directory", "")
-        )
-        files = len(waiting_in(directory))
-        self.backlog = (
-            {"files": files, "directory": directory, "since": self.backlog.get("since", int(time.time()))}
-            if files
-            else {}
-        )
-
-    def archive_backlog(self) -> None:
-        if self.backlog and self.activity.is_in_cluster():
-            archive_backlog(Wal(self.settings.cluster, self.settings.data))
+    def test_wal_command(self) -> None:
+        """An update of Python or Patroni can break it, which would otherwise show only at the next failover."""
+        self.wal_command_fails = bool(subprocess.call([WAL_COMMAND, self.settings.cluster, "check"]))
 
     def cache_histories(self) -> None:
         if self.activity.is_in_cluster():
@@ -133,7 +124,8 @@ class MemberCheck:
             "obstacle": self.fence.clearance.obstacle,
             "consumers": sorted(sample.logical.values()) if sample else [],
             "disconnected": self.shutdown.last,
-            "backlog": self.backlog,
+            "backlog": self.backlog.report,
+            "wal_command_fails": self.wal_command_fails,
             "losses": self.losses.summaries(),
             "site": site.report._asdict() if site and site.report else {},
         }
@@ -162,8 +154,9 @@ def main() -> None:
     if check.settings.archives:
         repeat(2, check.note_lost_leader)
         repeat(2, check.share_histories)
-        repeat(5, check.count_backlog)
-        repeat(5, check.archive_backlog)
+        repeat(5, check.backlog.count)
+        repeat(5, check.backlog.run)
+        repeat(30, check.test_wal_command)
         repeat(60, check.cache_histories)
     threading.Event().wait()
 

@@ -1,7 +1,8 @@
 """Stops a replica that has replayed past the fork of the leader's timeline, so that Patroni rewinds it.
 
-Patroni tests for that only when the leader changes and before it starts PostgreSQL. A replica that was behind then can
-pass the fork later, and never streams again. In strict synchronous mode, commits may be waiting for it.
+Before 4.0.8 and 4.1.1, Patroni tests for that only when the leader changes and before it starts PostgreSQL. A replica
+that was behind then can pass the fork later, and never streams again. In strict synchronous mode, commits may be
+waiting for it.
 """
 
 import signal
@@ -22,6 +23,9 @@ def missed_timeline(member: str, replayed: int, cluster: Cluster) -> int:
     With asynchronous replication, nothing waits for the member, and it may have the only copy of acknowledged commits.
     """
     own, leader = cluster.member(member).timeline, cluster.member(cluster.leader)
+    version = cluster.member(member).version
+    if version >= [4, 0, 8] and version != [4, 1, 0]:
+        return 0
     if cluster.is_paused() or not cluster.is_synchronous() or leader.role not in ("primary", "master"):
         return 0
     return leader.timeline if own in cluster.forks and own < leader.timeline and replayed > cluster.forks[own] else 0

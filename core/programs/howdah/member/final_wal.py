@@ -14,11 +14,11 @@ import time
 from contextlib import suppress
 from typing import List, NamedTuple, Optional
 
-from howdah.member.backlog import Wal, copy
 from howdah.member.probes import postmaster_pid
 from howdah.member.processes import SERVER_NAMES, Process, processes, read, replace_file
 from howdah.member.settings import Settings, read_settings
-from howdah.wal import SEGMENT, is_history, read_checkpoint_timeline, read_restart_lsn, timeline_of
+from howdah.member.wal_directory import Wal, copy
+from howdah.wal import SEGMENT, read_checkpoint_timeline, read_restart_lsn, timeline_of
 
 MAX_BYTES = 256 << 20
 MAX_SECONDS = 7
@@ -44,10 +44,6 @@ def is_space_short(path: str, needed: int) -> bool:
     """Also for a copy with reflinks, which takes its space when the original changes."""
     disk = os.statvfs(path)
     return disk.f_bavail * disk.f_frsize - needed < max(disk.f_blocks * disk.f_frsize // 10, MAX_BYTES)
-
-
-def newest_timeline(wal: Wal) -> int:
-    return max(map(timeline_of, filter(is_history, os.listdir(wal.directory))), default=1)
 
 
 def segments_to_copy(wal: Wal, timeline: int) -> List[str]:
@@ -105,7 +101,7 @@ def copy_if_stopped_primary(settings: Settings) -> None:
     is_running = Process(postmaster_pid(settings)).name in SERVER_NAMES or has_orphans(settings.data)
     if not is_recovering and not is_running:
         wal = Wal(settings.cluster, settings.data)
-        copy_final_wal(wal, newest_timeline(wal), run_of(settings.data))
+        copy_final_wal(wal, wal.newest_timeline(), run_of(settings.data))
 
 
 class PrimaryWatch:
@@ -124,7 +120,7 @@ class PrimaryWatch:
         elif is_primary and not self.timeline and not os.path.exists(self.settings.data + "/standby.signal"):
             server, wal = Process(postmaster_pid(self.settings)), Wal(self.settings.cluster, self.settings.data)
             if server.is_alive():
-                self.server, self.timeline, self.run = server, newest_timeline(wal), run_of(self.settings.data)
+                self.server, self.timeline, self.run = server, wal.newest_timeline(), run_of(self.settings.data)
 
 
 if __name__ == "__main__":

@@ -9,11 +9,11 @@ import subprocess
 import time
 from typing import Any, Callable, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
-from howdah.member.backlog import Wal
-from howdah.member.final_wal import FinalWal, is_space_short, newest_timeline, read_final_wal
+from howdah.member.final_wal import FinalWal, is_space_short, read_final_wal
 from howdah.member.probes import ActivityProbe, connect
 from howdah.member.processes import read, replace_file
 from howdah.member.settings import Settings
+from howdah.member.wal_directory import Wal
 from howdah.rest import Json
 from howdah.wal import SEGMENT, Fork, history_name, parse_history, parse_lsn, segment_number
 
@@ -137,7 +137,7 @@ def remove_segments(directory: str) -> None:
 def update_reports(wal: Wal, query: Optional[Callable[[str, str], Any]]) -> List[Report]:
     """Oldest first. `query` is None unless the server has the history of the cluster."""
     reports = []
-    newest = newest_timeline(wal)
+    newest = wal.newest_timeline()
     forks = {fork.timeline: fork for fork in parse_history(read(wal.directory + "/" + history_name(newest)))}
     directories = sorted(glob.glob(glob.escape(wal.work) + "/final-*"), key=os.path.getmtime)
     for directory in directories:

@@ -37,6 +37,7 @@ class Settings(NamedTuple):
     self_fencing: bool
     state_directory: str
     peer: Optional[PeerSettings] = None
+    wal: str = ""  # the WAL directory that the project declares
 
     def tls(self) -> Tls:
         return Tls(self.tls_files[0], self.tls_files[1], self.tls_files[2]) if self.tls_files else Tls()

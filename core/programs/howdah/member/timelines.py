@@ -11,9 +11,9 @@ import time
 from typing import Callable, Dict
 
 from howdah.etcd import Etcd
-from howdah.member.backlog import Wal, sync
 from howdah.member.processes import read, replace_file
-from howdah.wal import history_name, is_history, timeline_of
+from howdah.member.wal_directory import Wal, sync
+from howdah.wal import history_name, is_history
 
 SHARE_SECONDS = 60  # while a member stays in the cluster and on its timeline
 
@@ -25,7 +25,7 @@ def histories_in(directory: str) -> Dict[str, str]:
 def cache_later_histories(wal: Wal, fetch: Callable[[str, str], bool]) -> None:
     """`fetch` writes the named history file to a path."""
     os.makedirs(wal.histories, exist_ok=True)
-    own = max(map(timeline_of, histories_in(wal.directory)), default=1)
+    own = wal.newest_timeline()
     for timeline in range(own + 1, own + 1000):
         name = history_name(timeline)
         path = "%s/%s" % (wal.histories, name)

@@ -1,32 +1,47 @@
-"""STANZA archive-push PATH | STANZA[:PEER] archive-get NAME PATH: PostgreSQL's archive_command and restore_command.
+"""STANZA archive-push PATH | STANZA[:PEER] archive-get NAME PATH: the requests that wal_command.sh does not serve itself.
 
 Both call pgBackRest, but keep a repository that does not respond from holding up a promotion, a start or a shutdown.
-The server passes a relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one. With
-PEER, a standby site reads the archive of the primary site.
+The server passes a relative PATH. Patroni and pg_rewind, which also run these commands, pass an absolute one.
 """
 
-import errno
 import fcntl
 import os
-import re
+import shutil
 import signal
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from typing import List, Optional
 
-from howdah.member.backlog import DIFFERENT_COPY, REQUEUED, Wal, copy, keep_unarchived, requeue_received
-from howdah.member.processes import Process, log, processes, read, replace_file, server_is
-from howdah.wal import SEGMENT, has_same_position, history_name, is_history, timeline_of
+from howdah.member.backlog import keep_unarchived, restore_kept
+from howdah.member.processes import SERVER_NAMES, Process, log, processes, read, replace_file, server_is
+from howdah.member.requeue import REQUEUED, requeue_received
+from howdah.member.wal_directory import Wal, copy
+from howdah.wal import (
+    DIFFERENT_COPY,
+    SEGMENT,
+    has_same_position,
+    history_name,
+    is_history,
+    prefetch_option,
+    timeline_of,
+)
 
 STALL_SECONDS = 3  # without any I/O
 SHUTDOWN_SECONDS = 30  # of archiving that does make progress
 ERROR_SECONDS = 10  # for which a failed download is not tried again
 MISSING_SECONDS = 4  # for which a file is not looked up again; a standby repeats its search every 5 seconds
 RESULT_SECONDS = 300  # for which a download that ended late is kept
-PEER_CONFIG = "/etc/pgbackrest-peer.conf"
-NOT_FOUND = 1
-STOP_ARCHIVER = 126  # PostgreSQL retries after lower exit codes
+SPOOL = "/var/spool/pgbackrest"
+REPLAYING = "replaying"  # in archive_status: the last request was for a segment that the repository has delivered
+NOT_FOUND = 1  # from pgBackRest
+# For wal_command.sh, which takes Python's own exit codes for a program that cannot run.
+FAILED, STOP_ARCHIVER = 3, 4
+
+
+def workers_of(command: str) -> List[Process]:
+    return [process for process in processes() if process.name == "pgbackrest" and command in process.file("cmdline")]
 
 
 class Transfer:
@@ -47,11 +62,8 @@ class Transfer:
         return False
 
     def is_stalled(self) -> bool:
-        workers = [
-            process for process in processes() if process.name == "pgbackrest" and self.kind in process.file("cmdline")
-        ]
-        # The command itself then only polls their files.
-        workers = [worker for worker in workers if self.kind + ":" in worker.file("cmdline")] or workers
+        # An asynchronous command itself only polls the files of its workers.
+        workers = workers_of(self.kind + ":") or workers_of(self.kind)
         counters = [worker.file("io").split()[:4] for worker in workers]
         if counters != self.counters:
             self.counters, self.progressed = counters, time.monotonic()
@@ -66,14 +78,6 @@ def age(path: str) -> float:
         return float("inf")
 
 
-def get_command(wal: Wal, name: str, path: str) -> List[str]:
-    """Before 2.59, an asynchronous archive-get can time out at a timeline switch."""
-    if wal.peer:
-        return ["pgbackrest", "--config=" + PEER_CONFIG, "--stanza=" + wal.peer, "archive-get", name, path]
-    version = [int(part) for part in re.findall(rb"\d+", subprocess.check_output(["pgbackrest", "version"]))]
-    return wal.pgbackrest(*([] if version >= [2, 59] else ["--no-archive-async"]), "archive-get", name, path)
-
-
 def download(wal: Wal, name: str, staged: str) -> None:
     """Runs in a process that can outlive the restore_command, so that even a very slow repository delivers the file to
     a later call.
@@ -81,12 +85,17 @@ def download(wal: Wal, name: str, staged: str) -> None:
     for old in os.listdir(wal.work):
         if old.startswith("get-") and age("%s/%s" % (wal.work, old)) > RESULT_SECONDS:
             os.unlink("%s/%s" % (wal.work, old))
-    transfer = Transfer(get_command(wal, name, staged), "archive-get")
-    while not transfer.has_ended():
-        if transfer.is_stalled():
-            replace_file(wal.work + "/state", "stalled")
-            transfer.process.wait()
-    status = transfer.process.returncode
+    # A running prefetch is awaited, so that a slow link does not carry the file twice. Before 2.59, it can time out
+    # although the repository has the file.
+    for option in [prefetch_option(SPOOL)] * bool(workers_of("archive-get:async")) + ["--no-archive-async"]:
+        transfer = Transfer(wal.pgbackrest(option, "archive-get", name, staged), "archive-get")
+        while not transfer.has_ended():
+            if transfer.is_stalled():
+                replace_file(wal.work + "/state", "stalled")
+                transfer.process.wait()
+        status = transfer.process.returncode
+        if status in (0, NOT_FOUND):
+            break
     replace_file(wal.work + "/state", "" if status in (0, NOT_FOUND) else "failed")
     replace_file(staged + ".status", str(status))
 
@@ -145,7 +154,7 @@ def await_download(wal: Wal, name: str, staged: str) -> Optional[int]:
 def record_request(wal: Wal, name: str) -> List[str]:
     """Returns the last two files that this recovery has requested before. The record starts with its first segment."""
     startup = Process(os.getppid())
-    while startup.pid > 1 and startup.name not in ("postgres", "postmaster"):
+    while startup.pid > 1 and startup.name not in SERVER_NAMES:
         startup = Process(startup.parent)
     trail = "%s/get-%s-trail" % (wal.work, startup.identity)
     earlier = read(trail).split()
@@ -160,6 +169,7 @@ def may_use_cache(name: str, earlier: List[str]) -> bool:
 
     PostgreSQL tests for one history file after another until one is missing. At its start, before it requests a
     segment, it takes the last one as its target. Later, a standby first requests that file again. A promotion does not.
+    timeline_switch_test.py checks this order.
     """
     return is_history(name) and earlier not in ([], [name, history_name(timeline_of(name) + 1)])
 
@@ -179,7 +189,10 @@ def get(wal: Wal, name: str, path: str) -> int:
     only the archive has.
     """
     if os.path.isabs(path):  # pg_rewind does not try again
-        return subprocess.call(get_command(wal, name, path))
+        is_kept = restore_kept(wal, name, path, is_rewind=True)
+        return 0 if is_kept else subprocess.call(wal.pgbackrest("--no-archive-async", "archive-get", name, path))
+    with suppress(FileNotFoundError):
+        os.unlink(wal.status(REPLAYING))
     cached = "%s/%s" % (wal.histories, name)
     staged = "%s/get-%s-%s" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0], name)
     try:
@@ -190,9 +203,11 @@ def get(wal: Wal, name: str, path: str) -> int:
     earlier = record_request(wal, name)
     if is_past_fork(name, earlier):
         return NOT_FOUND
+    if SEGMENT.match(name) and restore_kept(wal, name, path, is_rewind=False):
+        return 0
     # A promotion asks for the same files several times. PostgreSQL reads pg_wal after a failure, and history files
     # never change.
-    if is_history(name) and os.path.exists("%s/%s" % (wal.directory, name)):
+    if is_history(name) and os.path.exists(wal.file(name)):
         return NOT_FOUND
     is_known_missing = age(staged + ".missing") < MISSING_SECONDS
     status = NOT_FOUND if is_known_missing else await_download(wal, name, staged)
@@ -204,12 +219,10 @@ def get(wal: Wal, name: str, path: str) -> int:
         return 0 if may_use_cache(name, earlier) and os.path.exists(cached) and copy(cached, path) else NOT_FOUND
     if is_history(name):
         copy(staged, cached)
-    try:
-        os.rename(staged, path)
-    except OSError as error:
-        if error.errno != errno.EXDEV:
-            raise
-        subprocess.check_call(["mv", staged, path])
+    shutil.move(staged, path)
+    if SEGMENT.match(name) and not wal.with_status(".ready"):
+        with suppress(OSError):
+            replace_file(wal.status(REPLAYING), prefetch_option(SPOOL) + "\n")
     return 0
 
 
@@ -220,8 +233,8 @@ def provide_skipped_histories(wal: Wal, history: str) -> None:
     requeue_received() then archives them, because a restore would take the number of a missing one.
     """
     for name in os.listdir(wal.histories) if os.path.isdir(wal.histories) else []:
-        if is_history(name) and name < history and not os.path.exists("%s/%s" % (wal.directory, name)):
-            copy("%s/%s" % (wal.histories, name), "%s/%s" % (wal.directory, name))
+        if is_history(name) and name < history and not os.path.exists(wal.file(name)):
+            copy("%s/%s" % (wal.histories, name), wal.file(name))
             open(wal.status(name + ".done"), "w").close()
 
 
@@ -261,12 +274,15 @@ def main() -> int:
     signal.signal(signal.SIGINT, signal.SIG_DFL)
     os.umask(0o077)
     stanza, command, *arguments = sys.argv[1:]
+    if command == "check":
+        return 0
     try:
         wal = Wal(stanza, os.path.dirname(os.path.dirname(os.path.abspath(arguments[-1]))))
-        return push(wal, *arguments) if command == "archive-push" else get(wal, *arguments)
+        status = push(wal, *arguments) if command == "archive-push" else get(wal, *arguments)
+        return status if status == 0 or STOP_ARCHIVER <= status <= 125 else FAILED
     except (OSError, subprocess.SubprocessError) as error:
         log("%s %s failed: %s" % (command, arguments[0], error))
-        return 1
+        return FAILED
 
 
 if __name__ == "__main__":

@@ -10,7 +10,7 @@ from typing import Any, Dict, List, NamedTuple, Optional, Set
 from howdah.process import Stop, TIME, output_of, parse_time, run, time_text
 from howdah.restore.order import RESTORE
 from howdah.server.member import MEMBER, program
-from howdah.wal import Fork, parse_history, parse_lsn, segment_name, segment_number, timeline_of
+from howdah.wal import Fork, parse_history, parse_lsn, prefetch_option, segment_name, segment_number, timeline_of
 
 FAILOVER = "no recovery target specified"  # the reason in a history file when no WAL was skipped on purpose
 
@@ -153,7 +153,15 @@ class Archive:
         return found
 
 
-def fetch_command(asynchronous: bool = False) -> str:
-    """Only exit code 1 means that the file does not exist. Other failures are retried, and then stop the server with a code above 125."""
-    fetch = pgbackrest("--stanza=" + RESTORE.stanza, "--pg1-path=" + MEMBER.copy, *([] if asynchronous else ["--no-archive-async"]), "archive-get")
-    return 'for pause in 1 3 9 0; do %s %%f "%%p" && exit 0; [ $? -ne 1 ] || exit 1; sleep $pause; done; exit 255' % " ".join(map(shlex.quote, fetch))
+def fetch_command(spool: str = "") -> str:
+    """Only exit code 1 means that the file does not exist. Other failures are retried, and then stop the server with a code above 125.
+
+    With `spool`, a prefetch comes first. Its failure decides nothing: before 2.59, it can time out although the repository has the file.
+    """
+    def fetch(*options: str) -> str:
+        words = pgbackrest("--stanza=" + RESTORE.stanza, "--pg1-path=" + MEMBER.copy, *options, "archive-get")
+        return '%s %%f "%%p" && exit 0; ' % " ".join(map(shlex.quote, words))
+
+    own = ["--spool-path=" + spool, "--lock-path=" + spool]  # not those of the running member
+    prefetch = fetch(*own, prefetch_option(spool), "--archive-timeout=20") if spool and not RESTORE.reads_earlier() else ""
+    return prefetch + "for pause in 1 3 9 0; do %s[ $? -ne 1 ] || exit 1; sleep $pause; done; exit 255" % fetch("--no-archive-async")

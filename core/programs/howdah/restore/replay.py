@@ -7,7 +7,7 @@ import sys
 from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, TIME, output_of, parse_time, time_text, values_of, write_synced
-from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command, pgbackrest_version
+from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command
 from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
 from howdah.restore.live_state import apply_logins, live_state
@@ -50,14 +50,12 @@ class Restore:
             raise Damaged()
         if to_position:
             self.stop_at_position(backup)
-        # Before 2.59 an asynchronous archive-get can time out at a timeline switch.
-        is_asynchronous = pgbackrest_version() >= [2, 59] and not RESTORE.reads_earlier()
         is_own = timeline_of(backup["archive"]["start"]) == self.timeline  # its history file may predate the archive
         # PostgreSQL numbers the new timeline after the last history file that it finds.
         reserved = ["%s/pg_wal/%08X.history" % (MEMBER.copy, number) for number in range(self.timeline + 1, RESTORE.used_timeline + 1)]
         for path in reserved:
             write_synced(path, b"")
-        server = Server(self.scratch, archive_command="", restore_command=fetch_command(is_asynchronous),
+        server = Server(self.scratch, archive_command="", restore_command=fetch_command(self.scratch),
                         recovery_target_timeline="current" if is_own else str(self.timeline))
         try:
             is_open = server.opens()

@@ -82,7 +82,7 @@ def replay(scratch: str, archive: Archive, backup: Backup, result: Run) -> None:
     last = archive.segment(timeline, archive.number(gap) - 1) if gap else archive.path(timeline)[-1]
     limit = 'case %%f in *.history) ;; *) [ ! "$(echo %%f | cut -c 9-)" \\> %s ] || exit 1 ;; esac; ' % last[8:]
     is_own = timeline_of(backup["archive"]["start"]) == timeline  # its history file may predate the archive
-    server = Server(scratch, watched=True, restore_command=limit + fetch_command(),
+    server = Server(scratch, watched=True, restore_command=limit + fetch_command(scratch),
                     recovery_target_timeline="current" if is_own else str(timeline), **TEST_SETTINGS)
     try:
         is_open = server.opens()

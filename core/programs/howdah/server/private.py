@@ -1,11 +1,13 @@
 """Runs an isolated PostgreSQL server on a restored data directory."""
 
+import glob
 import os
 import re
 import signal
 import subprocess
 import threading
 import time
+from contextlib import suppress
 from typing import Any, Dict, List, Optional
 
 from howdah.process import output_of, run, values_of
@@ -18,6 +20,15 @@ from howdah.server.space import SpaceWatch
 # TimescaleDB's Apache 2 Edition returns incomplete results from compressed chunks. core/facts/member/community_library.sh has the same query.
 COMMUNITY_LIBRARY_SQL = """SELECT '$libdir/timescaledb-tsl-' || extversion FROM pg_extension WHERE extname = 'timescaledb'
     AND (EXISTS (SELECT FROM pg_class WHERE relname ~ '^_materialized_hypertable_') OR EXISTS (SELECT FROM pg_attribute WHERE attname = '_ts_meta_count'))"""
+
+
+def end_prefetch(scratch: str) -> None:
+    """An asynchronous archive-get outlives the server, and would write into the directory while it is removed."""
+    for path in glob.glob("/proc/[0-9]*/cmdline"):
+        with suppress(OSError), open(path, "rb") as file:
+            words = file.read().decode(errors="replace").split("\0")
+            if "--lock-path=" + scratch in words and any(word.startswith("archive-get:") for word in words):
+                os.kill(int(path.split("/")[2]), signal.SIGKILL)
 
 
 class Server:
@@ -79,6 +90,7 @@ class Server:
         if self.process.poll() is None and not self.watch.full:
             output_of(run([program("pg_ctl"), "-D", MEMBER.copy, "-m", "fast", "-w", "-t", "3600", "stop"]))
         self.process.wait()
+        end_prefetch(self.socket)
         self.reader.join()
         if self.redirects:
             self.redirects.correct_links()

@@ -64,6 +64,8 @@ TEST_F(StallAlerts, OfOtherMembers)
     report("pg2", R"({"faults": [{"kind": "disk"}], "fence": {"at": 1, "kind": "disk", "active": true}})");
     report("pg3", R"({"fence": {"at": 1, "active": false}, "backlog": {"files": 3, "since": 1}})");
     EXPECT_EQ(alerts(), "member-fenced problem pg2 wal-backlog problem pg3");
+    report("pg3", R"({"wal_command_fails": true})");
+    EXPECT_EQ(alerts(), "member-fenced problem pg2 wal-command warning pg3");
 }
 
 TEST_F(StallAlerts, AnOldReportIsUnknown)
