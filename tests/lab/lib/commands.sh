@@ -129,6 +129,12 @@ command_cut() {
     network_cut "$@"
 }
 
+command_degrade() {
+    [ $# -eq 1 ] || die_usage 'degrade HOST'
+    host_require "$1"
+    network_degrade "$1"
+}
+
 command_heal() {
     [ $# -ge 1 ] || die_usage 'heal HOST...|--all'
     local name

@@ -50,6 +50,7 @@ network_filter() {
     nft -f - <<RULES
 table bridge $LAB_NFT_TABLE {
     set cut { type ifname; }
+    set lossy { type ifname; }
     set apart { type ipv4_addr . ipv4_addr; }
     chain from_host {
         type filter hook prerouting priority 0; policy accept;
@@ -59,6 +60,7 @@ table bridge $LAB_NFT_TABLE {
     chain to_host {
         type filter hook postrouting priority 0; policy accept;
         oifname @cut ether type != arp drop
+        oifname @lossy ether type != arp numgen random mod 100 < 30 drop
         ip saddr . ip daddr @apart drop
     }
 }
@@ -89,6 +91,10 @@ network_cut() {
     done
 }
 
+network_degrade() {
+    nft add element bridge "$LAB_NFT_TABLE" lossy "{ \"$(network_device "$1")\" }"
+}
+
 network_is_cut() {
     local cut
     cut=$(nft list set bridge "$LAB_NFT_TABLE" cut 2>/dev/null) || return 1
@@ -103,6 +109,7 @@ network_heal() {
         if nft list set bridge "$LAB_NFT_TABLE" cut >/dev/null && ! network_is_cut "$1"; then break; fi
         [ "$try" -lt 3 ] || die "$1 is still cut off"
     done
+    nft delete element bridge "$LAB_NFT_TABLE" lossy "{ \"$(network_device "$1")\" }" 2>/dev/null || true
     address=$(host_address "$1")
     while read -r pair; do
         nft delete element bridge "$LAB_NFT_TABLE" apart "{ $pair }"
@@ -118,4 +125,5 @@ network_pairs() {
 network_heal_all() {
     nft flush set bridge "$LAB_NFT_TABLE" cut
     nft flush set bridge "$LAB_NFT_TABLE" apart
+    nft flush set bridge "$LAB_NFT_TABLE" lossy
 }

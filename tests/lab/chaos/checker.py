@@ -1,0 +1,158 @@
+"""HISTORY…: judges what the scenario `chaos` has recorded, and prints each violation. It uses no code of Howdah.
+
+Each line of a history is a JSON object with an "event"; times are seconds since the epoch.
+
+    row        writer, n, sent, at, server, xid, timeline, synchronous: an acknowledged insert
+    fault      kind, hosts (separated by blanks), start, end
+    round      step, end (of its faults and of a pause), healthy (when, or null)
+    status     start, end, healthy, alerts ("KIND HOST")
+    fence      host, at
+    losses     timelines: the output of howdahctl history --losses
+    surviving  rows: on the leader at the end
+    restored   rows: in a restore with plain pgBackRest
+"""
+
+import collections
+import json
+import sys
+
+RECOVERY_SECONDS = 300
+CONTROL_SECONDS = 90
+DETECTION_SECONDS = 24  # HAProxy drops a silent leader before its lock can expire: ttl - loop_wait - 1
+FENCE_SECONDS = 5
+UNNOTICED_SECONDS = 30
+THROUGH_ENDPOINT = ("endpoint", "session")
+
+
+def acknowledged(history, writers):
+    return sorted((row for row in history["row"] if row["writer"] in writers), key=lambda row: row["at"])
+
+
+def recovers(history):
+    for step in history["round"]:
+        if step["healthy"] is None or step["healthy"] - step["end"] > RECOVERY_SECONDS:
+            yield f"not healthy {RECOVERY_SECONDS} s after: {step['step']}"
+
+
+def writes_return(history):
+    rows = acknowledged(history, ["endpoint"])
+    for step in history["round"]:
+        if not any(step["end"] <= row["sent"] and row["at"] <= step["end"] + CONTROL_SECONDS for row in rows):
+            yield f"no write for {CONTROL_SECONDS} s after: {step['step']}; compare it with --plain"
+
+
+def lost_rows(history):
+    surviving = {n for event in history["surviving"] for n in event["rows"]}
+    return [row for row in history["row"] if history["surviving"] and row["n"] not in surviving]
+
+
+def keeps_synchronous_rows(history):
+    """No schedule forces a failover."""
+    lost = [row["n"] for row in lost_rows(history) if row["synchronous"]]
+    if lost:
+        yield f"{len(lost)} synchronous rows are lost, first {lost[0]}"
+
+
+def reports_losses(history):
+    reported, unknown = set(), {}
+    for timeline in (timeline for event in history["losses"] for timeline in event["timelines"]):
+        reported |= {(timeline["timeline"], transaction["xid"]) for transaction in timeline["transactions"]}
+        unknown[timeline["timeline"]] = timeline["unknown_because"]
+    lost = collections.Counter(
+        row["timeline"]
+        for row in lost_rows(history)
+        if not row["synchronous"] and (row["timeline"], row["xid"]) not in reported
+    )
+    for timeline, count in lost.items():
+        if unknown.get(timeline) != "space":
+            yield f"{count} lost rows of timeline {timeline} are not reported (unknown because: {unknown.get(timeline)})"
+    lost_numbers = {row["n"] for row in lost_rows(history)}
+    for row in history["row"]:
+        if history["surviving"] and (row["timeline"], row["xid"]) in reported and row["n"] not in lost_numbers:
+            yield f"row {row['n']} is reported as lost, but has survived"
+
+
+def has_one_writer(history):
+    first, late = {}, {}
+    for row in acknowledged(history, THROUGH_ENDPOINT):
+        first.setdefault(row["timeline"], row)
+        for newer in first.values():
+            is_other = newer["timeline"] > row["timeline"] and newer["server"] != row["server"]
+            if is_other and row["at"] - newer["at"] > DETECTION_SECONDS:
+                late[row["timeline"]] = row["at"] - newer["at"]
+    for timeline, seconds in late.items():
+        yield f"timeline {timeline} acknowledged a row through the endpoint {seconds:.0f} s after a later one"
+
+
+def reports_second_writer(history):
+    """A status counts if two members acknowledged direct writes shortly before it, and again shortly after it."""
+    direct = [row for row in history["row"] if row["writer"] not in THROUGH_ENDPOINT]
+
+    def writable(start, end):
+        return {row["writer"] for row in direct if start <= row["sent"] and row["at"] <= end}
+
+    for status in history["status"]:
+        members = writable(status["start"] - 5, status["start"]) & writable(status["end"], status["end"] + 5)
+        if len(members) > 1 and not any(alert.startswith("second-writer ") for alert in status["alerts"]):
+            yield f"{' and '.join(sorted(members))} accepted writes at {status['start']:.0f}, and status did not say so"
+
+
+def fences_only_faults(history):
+    for fence in history["fence"]:
+        own = (fault for fault in history["fault"] if fence["host"] in fault["hosts"].split())
+        if not any(fault["start"] <= fence["at"] <= fault["end"] + FENCE_SECONDS for fault in own):
+            yield f"{fence['host']} fenced itself at {fence['at']:.0f}, without a fault"
+
+
+def status_is_true(history):
+    times = [row["at"] for row in acknowledged(history, ["endpoint"])]
+    for status in history["status"]:
+        # Writes can return while status runs, and the writer needs a moment to notice.
+        if status["healthy"] and not any(
+            status["start"] - UNNOTICED_SECONDS <= at <= status["end"] + 5 for at in times
+        ):
+            yield f"status was healthy at {status['start']:.0f}, after {UNNOTICED_SECONDS} s without a write"
+
+
+def restores_all_rows(history):
+    for surviving in history["surviving"]:
+        missing = set(surviving["rows"]).difference(*(event["rows"] for event in history["restored"]))
+        if missing:
+            yield f"the restore lacks {len(missing)} rows"
+
+
+RULES = [
+    recovers,
+    writes_return,
+    keeps_synchronous_rows,
+    reports_losses,
+    has_one_writer,
+    reports_second_writer,
+    fences_only_faults,
+    status_is_true,
+    restores_all_rows,
+]
+
+
+def violations(events):
+    """Pairs of a rule's name and a description."""
+    history = collections.defaultdict(list)
+    for event in events:
+        history[event["event"]].append(event)
+    return [(rule.__name__, text) for rule in RULES for text in rule(history)]
+
+
+def main():
+    events = []
+    for path in sys.argv[1:]:
+        with open(path, encoding="utf-8") as file:
+            events += map(json.loads, file)
+    counts, found = collections.Counter(event["event"] for event in events), violations(events)
+    print(", ".join(f"{event}: {counts[event]}" for event in ("fault", "row", "status", "fence")))
+    for rule, text in found:
+        print(f"{rule}: {text}")
+    return 1 if found or not counts["row"] else 0
+
+
+if __name__ == "__main__":
+    sys.exit(main())

@@ -1,0 +1,72 @@
+"""CLUSTER SEED FAULTS: prints a random schedule for the scenario `chaos`.
+
+The first line is "cluster default" or "cluster full". Each other line is one step, and can be deleted to shorten the schedule:
+
+    do ACTION                                  what a DBA does
+    fault KIND VICTIM SECONDS [DELAY KIND VICTIM SECONDS]    the second fault begins DELAY seconds after the first
+"""
+
+import random
+import sys
+
+ONE = ["leader", "leader", "leader", "standby", "replica"]
+ANY = ONE + ["all"]
+VICTIMS = {
+    "power": ANY + ["balancer"],
+    "cut": ANY + ["balancer", "repository", "repository", "repository"],
+    "split": ANY,
+    "packet-loss": ANY + ["balancer"],
+    "suspend": ANY + ["balancer"],
+    "wal-disk-hangs": ANY + ["all"],
+    "data-disk-hangs": ANY,
+    "disk-fails": ONE,
+    "disk-full": ANY,
+    "backend-crashes": ANY,
+    "postmaster-dies": ANY,
+    "postmaster-hangs": ANY,
+    "patroni-dies": ANY,
+    "patroni-hangs": ANY,
+    "etcd-hangs": ANY + ["all"],
+    "etcd-stops": ANY + ["all"],
+    "haproxy-hangs": ["balancer"],
+    "pooler-hangs": ["balancer"],
+}
+# The lab cannot combine these with another fault of the same host.
+EXCLUSIVE = {"power", "suspend", "disk-fails", "wal-disk-hangs", "data-disk-hangs"}
+NETWORK = {"cut", "split", "packet-loss"}
+ACTIONS = """pc-pause pc-pause pc-switchover pc-restart pc-reinit pc-edit-config reload-haproxy reload-patroni
+    switchover restart reinit backup deploy""".split()
+LIMITS = [10, 25, 30, 40, 70]  # retry_timeout, primary_start_timeout, ttl, the fence, and the failover after it
+
+
+def duration(rng):
+    return rng.choice(LIMITS) + rng.randint(-4, 4) if rng.random() < 0.6 else rng.randint(2, 120)
+
+
+def choose_fault(rng, cluster):
+    kinds = [kind for kind in VICTIMS if kind != "pooler-hangs" or cluster == "full"]
+    kind, victim = rng.choice([(kind, victim) for kind in kinds for victim in VICTIMS[kind]])
+    return kind, victim, duration(rng)
+
+
+def can_overlap(first, second):
+    kinds, victims = {first[0], second[0]}, {first[1], second[1]}
+    share_host = len(victims) == 1 or "all" in victims and not victims & {"balancer", "repository"}
+    return not share_host or len(kinds) == 2 and not kinds & EXCLUSIVE and not kinds <= NETWORK
+
+
+def schedule(cluster, seed, faults):
+    rng, lines = random.Random(f"{cluster} {seed}"), [f"cluster {cluster}"]
+    while faults > 0:
+        if rng.random() < 0.6:
+            lines.append("do " + rng.choice(ACTIONS))
+        first, second = choose_fault(rng, cluster), choose_fault(rng, cluster)
+        is_double = faults > 1 and rng.random() < 0.6 and can_overlap(first, second)
+        words = [*first, rng.randint(0, first[2]), *second] if is_double else first
+        lines.append("fault " + " ".join(map(str, words)))
+        faults -= 2 if is_double else 1
+    return lines
+
+
+if __name__ == "__main__":
+    print("\n".join(schedule(sys.argv[1], int(sys.argv[2]), int(sys.argv[3]))))

@@ -1,0 +1,74 @@
+"""Each rule of the scenario `chaos` finds a planted defect, and accepts the history without it."""
+
+import pathlib
+import sys
+
+import pytest
+
+sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "lab/chaos"))
+from checker import violations
+from schedule import can_overlap, schedule
+
+
+def row(at, writer="endpoint", timeline=2, n=None, synchronous=False):
+    number = at if n is None else n
+    fields = dict(n=number, xid=number, sent=at, at=at, server=timeline, timeline=timeline, synchronous=synchronous)
+    return dict(fields, event="row", writer=writer)
+
+
+def status(start, healthy=False, alerts=()):
+    return dict(event="status", start=start, end=start + 2, healthy=healthy, alerts=alerts)
+
+
+def losses(timeline, xids, unknown=None):
+    report = dict(timeline=timeline, transactions=[{"xid": xid} for xid in xids], unknown_because=unknown)
+    return dict(event="losses", timelines=[report])
+
+
+# The leader's disk hangs from 20 to 100. It fences itself, and row 19 is lost.
+HISTORY = [
+    *(row(at, timeline=1) for at in range(20)),
+    *(row(at) for at in range(90, 200)),
+    dict(event="fault", kind="wal-disk-hangs", hosts="pg1", start=20, end=100),
+    dict(event="fence", host="pg1", at=60),
+    dict(event="round", step="", end=100, healthy=150),
+    status(30, healthy=True),
+    status(70),
+    losses(1, [19]),
+    *(dict(event=event, rows=[*range(19), *range(90, 200)]) for event in ("surviving", "restored")),
+]
+SECOND_WRITER = [row(at, writer, n=1) for at in (119, 124) for writer in ("pg1", "pg2")]
+
+
+@pytest.mark.parametrize(
+    "rule, events",
+    [
+        (None, []),
+        ("recovers", [dict(event="round", step="", end=110, healthy=None)]),
+        ("writes_return", [dict(event="round", step="", end=200, healthy=400)]),
+        ("keeps_synchronous_rows", [row(95, n=1000, synchronous=True)]),
+        ("reports_losses", [row(95, n=1000)]),
+        ("reports_losses", [row(95, n=1000), losses(1, [1000])]),
+        ("reports_losses", [losses(1, [18])]),
+        (None, [row(95, n=1000), losses(2, [], unknown="space")]),
+        ("has_one_writer", [row(120, "session", timeline=1, n=1)]),
+        (None, [row(100, "session", timeline=1, n=1)]),
+        ("reports_second_writer", [*SECOND_WRITER, status(120)]),
+        (None, [*SECOND_WRITER, status(120, alerts=["second-writer pg1"])]),
+        ("fences_only_faults", [dict(event="fence", host="pg1", at=106)]),
+        ("fences_only_faults", [dict(event="fence", host="pg2", at=60)]),
+        ("status_is_true", [status(60, healthy=True)]),
+        ("restores_all_rows", [dict(event="surviving", rows=[500])]),
+    ],
+)
+def test_a_planted_defect_breaks_its_rule(rule, events):
+    assert [name for name, _ in violations(HISTORY + events)] == ([rule] if rule else [])
+
+
+def test_a_seed_gives_one_schedule_with_the_requested_faults():
+    for seed in range(200):
+        lines = schedule("default", seed, 15)
+        steps = [line.split()[1:] for line in lines if line.startswith("fault ")]
+        assert lines == schedule("default", seed, 15)
+        assert sum(1 if len(step) == 3 else 2 for step in steps) == 15
+        assert all(2 <= int(step[2]) <= 120 and (len(step) == 3 or can_overlap(step, step[4:])) for step in steps)
