@@ -190,6 +190,7 @@ void ClusterSession::disconnect()
 {
     unlock();
     transports_.clear();
+    failures_.clear();
 }
 
 Result<Survey> requireAllHosts(const Project &project, Result<Survey> found)

@@ -49,7 +49,7 @@ public:
     void unlock();
     /// Have the hosts been locked by this session without a break since that time?
     [[nodiscard]] bool isLockedSince(const QDateTime &time) const { return lock_ && locked_ <= time; }
-    /// Unlocks, and closes all connections.
+    /// Unlocks, closes all connections, and forgets which hosts have failed.
     void disconnect();
 
 private:

@@ -122,8 +122,17 @@ private:
         // Also refuses a window that has passed during the review.
         if (const Result<> due = options_.window.await(stop_); !due)
             return fail(due.error());
-        if (info_.isUrgent)
+        if (info_.isUrgent && !reviewed.failures.isEmpty()) {
             session_.leaveOut(reviewed.failures);
+            if (Result<Prepared> current = lockedPlan(reviewed))
+                return current;
+            session_.disconnect(); // a refusal must not blame a host that was not tried
+        }
+        return lockedPlan(reviewed);
+    }
+
+    Result<Prepared> lockedPlan(const Prepared &reviewed)
+    {
         if (const Result<> locked = lockFor(info_, session_, stop_); !locked)
             return fail(locked.error());
         // A negative age means that the clock was set back.
