@@ -2,13 +2,14 @@
 
 import re
 
-from conftest import Member, call, install_wal_command
+from conftest import Member, await_true, call, install_wal_command
+from howdah.member.wal_transfer import workers_of
 from howdah.restore.archive import fetch_command
 from howdah.restore.order import RESTORE
 from howdah.server.member import MEMBER
 
 
-def test_a_replica_and_a_restore_cross_two_timeline_switches(start_member, request, monkeypatch):
+def test_a_replica_and_a_restore_cross_two_timeline_switches(start_member, monkeypatch):
     leader = start_member("archive_mode = on")
     root, config = leader.home.parent, leader.home / "pgbackrest.conf"
     config.write_text(f"[global]\nrepo1-path={root}/repo\nlock-path={root}\nspool-path={root}\nlog-level-file=off\nlog-level-console=info\ncompress-type=lz4\n"
@@ -29,9 +30,12 @@ def test_a_replica_and_a_restore_cross_two_timeline_switches(start_member, reque
     def replay(name, signal, restore_command):
         call("touch", leader.home / "backup" / signal)
         server = Member(root / name, leader.home / "backup", f"archive_mode = off\nrestore_command = '{restore_command}'")
-        request.addfinalizer(lambda: server.stop("immediate"))
         (leader.home / "backup" / signal).unlink()
-        server.await_value("SELECT count(*) FROM rows", "36")
+        try:
+            server.await_value("SELECT count(*) FROM rows", "36")
+        finally:
+            server.stop("immediate")
+            await_true(lambda: not any(str(root) in worker.file("cmdline") for worker in workers_of("archive-get")))
 
     replay("replica", "standby.signal", f"PGBACKREST_PG1_PATH={root}/replica/data {command} archive-get %f %p")
     assert len(re.findall("found .* asynchronously", (root / "replica/log").read_text())) >= 30

@@ -134,6 +134,8 @@ TEST(Template, a_section_that_is_not_opened_needs_no_values)
                            {"primary_port", "5000"},
                            {"replica_port", "5001"},
                            {"lag_query", ""},
+                           {"check_timeout", "5"},
+                           {"retry_delay", "7"},
                            {"stats_port", "7000"},
                            {"stats_bind", "127.0.0.1"}},
                           {},

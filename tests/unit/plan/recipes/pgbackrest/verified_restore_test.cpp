@@ -40,7 +40,7 @@ constexpr auto fakePostgres = R"sh(cd "${0%/*}"
 for word; do case $word in --restore_command=*) fetch=${word#*=} ;; esac; done
 for number in 1 2 3 4 5 6 7 8 9; do
     segment=$(printf 00000001%016X "$number")
-    sh -c "$(printf %s "$fetch" | sed "s/%f/$segment/; s/%p/replayed/")" || { code=$? && break; }
+    sh -c "$(printf %s "$fetch" | sed "s/%f/$segment/g; s/%p/replayed/g")" || { code=$? && break; }
 done
 [ "$code" -le 125 ] || { echo "FATAL:  could not restore file \"$segment\" from archive" && exit 1; }
 sed -E 's|lsn: ([^,]*),.*COMMIT (.*)|redo done at \1\nlast completed transaction was at log time \2|' replayed
