@@ -3231,6 +3231,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Run %1 %2 check on %3 to see the error. A deployment installs the program again.</source>
         <translation>Führen Sie %1 %2 check auf %3 aus, um den Fehler zu sehen. Eine Bereitstellung installiert das Programm erneut.</translation>
     </message>
+    <message>
+        <source>this member is the leader, and its lock expires unless Patroni returns</source>
+        <translation>dieses Mitglied ist der Leader, und seine Sperre läuft ab, wenn Patroni nicht zurückkehrt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>

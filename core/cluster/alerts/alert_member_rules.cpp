@@ -172,6 +172,11 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         addMissing(sight, member, found);
         return;
     }
+    if (member.name == sight.input.status.leader && !member.patroniAnswers && sight.input.facts.contains(member.name))
+        found.push_back(alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
+                                AlertText::tr("Patroni on %1 is not responding.").arg(member.name),
+                                AlertText::tr("this member is the leader, and its lock expires unless Patroni returns"),
+                                AlertText::tr("Check the Patroni and PostgreSQL logs on %1.").arg(member.name)));
     // A server in a crash loop is up part of the time.
     if (!servesIn(member.state) || facts.lastWords.contains(sight.input.project.patroniUnit()))
         found.push_back(stateAlert(sight.input, member));

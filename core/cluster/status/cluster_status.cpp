@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/member_list.h"
 #include "core/cluster/status/member_report.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/writers.h"
@@ -18,24 +19,6 @@
 namespace howdah {
 
 namespace {
-
-/// When a host was asked, by our own clock.
-qint64 askedAt(const HostFacts &facts)
-{
-    return facts.clock - facts.clockSkew;
-}
-
-/// The newest list of members that anybody tells. All read the same in etcd, so whoever said it is no better than another: the one of a
-/// leader that has just died least of all.
-QJsonObject memberList(const ClusterFacts &facts)
-{
-    const HostFacts *newest = nullptr;
-    for (const HostFacts &host : facts) {
-        if (host.patroniCluster && (newest == nullptr || askedAt(host) > askedAt(*newest)))
-            newest = &host;
-    }
-    return newest == nullptr ? QJsonObject() : *newest->patroniCluster;
-}
 
 /// Does a member that is listed as the leader say itself that it is none? Without etcd's quorum Patroni goes on telling the list it last
 /// read, while the leader has long become read-only; and whoever has the lock of a leader takes no writes before it is promoted.

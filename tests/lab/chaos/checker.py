@@ -114,6 +114,24 @@ def status_is_true(history):
             yield f"status was healthy at {status['start']:.0f}, after {UNNOTICED_SECONDS} s without a write"
 
 
+def finds_the_leader(history):
+    """Without a pause, a primary that has served the endpoint from before a status until after it has the leader lock."""
+    rows = acknowledged(history, ["endpoint"])
+    for status in history["status"]:
+        before = {row["timeline"] for row in rows if status["start"] - 10 <= row["at"] <= status["start"] - 5}
+        after = {row["timeline"] for row in rows if status["end"] + 25 <= row["sent"] <= status["end"] + 30}
+        during = [row for row in rows if status["start"] <= row["sent"] <= status["end"]]
+        is_steady = before & after and during
+        if is_steady and "no-leader " in status["alerts"] and "paused " not in status["alerts"]:
+            yield f"status reported no leader at {status['start']:.0f}, while one accepted writes"
+
+
+def status_gives_a_reason(history):
+    for status in history["status"]:
+        if not status["healthy"] and not status["alerts"]:
+            yield f"status was unhealthy at {status['start']:.0f}, without an alert"
+
+
 def restores_all_rows(history):
     for surviving in history["surviving"]:
         missing = set(surviving["rows"]).difference(*(event["rows"] for event in history["restored"]))
@@ -130,6 +148,8 @@ RULES = [
     reports_second_writer,
     fences_only_faults,
     status_is_true,
+    finds_the_leader,
+    status_gives_a_reason,
     restores_all_rows,
 ]
 

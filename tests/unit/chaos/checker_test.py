@@ -16,7 +16,7 @@ def row(at, writer="endpoint", timeline=2, n=None, synchronous=False):
     return dict(fields, event="row", writer=writer)
 
 
-def status(start, healthy=False, alerts=()):
+def status(start, healthy=False, alerts=("no-leader ",)):
     return dict(event="status", start=start, end=start + 2, healthy=healthy, alerts=alerts)
 
 
@@ -53,11 +53,13 @@ SECOND_WRITER = [row(at, writer, n=1) for at in (119, 124) for writer in ("pg1",
         (None, [row(95, n=1000), losses(2, [], unknown="space")]),
         ("has_one_writer", [row(120, "session", timeline=1, n=1)]),
         (None, [row(100, "session", timeline=1, n=1)]),
-        ("reports_second_writer", [*SECOND_WRITER, status(120)]),
+        ("reports_second_writer", [*SECOND_WRITER, status(120, alerts=["lag pg2"])]),
         (None, [*SECOND_WRITER, status(120, alerts=["second-writer pg1"])]),
         ("fences_only_faults", [dict(event="fence", host="pg1", at=106)]),
         ("fences_only_faults", [dict(event="fence", host="pg2", at=60)]),
         ("status_is_true", [status(60, healthy=True)]),
+        ("finds_the_leader", [status(130)]),
+        ("status_gives_a_reason", [status(60, alerts=[])]),
         ("restores_all_rows", [dict(event="surviving", rows=[500])]),
     ],
 )

@@ -142,6 +142,15 @@ TEST(AlertServers, ATimerOfTheBackupsThatIsOffIsTold)
     EXPECT_EQ(cluster.alerts().size(), 1U);
 }
 
+TEST(AlertServers, ASilentLeaderIsReportedBeforeItsLockExpires)
+{
+    LiveCluster cluster;
+    cluster.facts["pg1"].patroni.reset();
+    cluster.facts["pg1"].patroniCluster.reset();
+    EXPECT_EQ(cluster.status().leader, "pg1");
+    EXPECT_EQ(cluster.alert(AlertKind::MemberMissing).value_or(Alert()).host, "pg1");
+}
+
 TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
 {
     LiveCluster cluster;

@@ -314,6 +314,8 @@ TEST(ClusterStatus, the_leaders_list_counts)
     facts["pg3"].patroniCluster =
         object(R"({"members": [{"name": "pg3", "role": "leader", "state": "running", "timeline": 1}]})");
     EXPECT_EQ(clusterStatus(project(), facts).leader, QStringLiteral("pg1"));
+    facts["pg3"].clock += 1000;
+    EXPECT_EQ(clusterStatus(project(), facts).leader, QStringLiteral("pg1")) << "even if it has answered last";
 }
 
 TEST(ClusterStatus, without_the_leader_any_list_is_better_than_none)

@@ -1,0 +1,13 @@
+#pragma once
+
+#include "core/facts/facts.h"
+
+#include <QJsonObject>
+
+namespace howdah {
+
+/// The list of members that was read last, even if another host is the leader. But a member that was cut off still reports the list from before
+/// a failover, so of the lists of one poll, only those with the newest timeline count.
+[[nodiscard]] QJsonObject memberList(const ClusterFacts &facts);
+
+} // namespace howdah
