@@ -72,6 +72,44 @@ void findLaterTimelines(const QStringList &entries, ArchiveCheck &check)
     check.promotionSkipsThem = historyFiles == check.newestTimeline - check.timeline;
 }
 
+/// The WAL from the start of the newest backup that should be archived.
+struct ExpectedWal {
+    quint64 start = 0;
+    quint64 end = 0;
+    quint64 segmentSize = 0;
+    qint64 promoted = 0; ///< when the current timeline began, in seconds since the epoch
+};
+
+void findGaps(const CheckOutput &listing, const ExpectedWal &expected, const TimelineEnds &ends, ArchiveCheck &check)
+{
+    const auto [start, end, size, promoted] = expected;
+    QHash<QString, qint64> stored; // with the time of archiving; also the directories that were not listed
+    for (const QString &line : listing.value("segment") + listing.value("unlisted") + listing.value("older"))
+        stored.insert(line.left(24), line.mid(25).toLongLong());
+    constexpr quint64 mostSegments = 100'000;
+    const quint64 earliest = end - std::min(end, mostSegments * size);
+    const QString first = listing.value("oldest").value(0);
+    const quint64 oldest = first.isEmpty() ? start : std::min(start, segmentStart(first, size));
+    check.partial = listing.contains("unlisted") || earliest > start;
+    qint64 previous = 0;
+    bool isInGap = false;
+    for (quint64 lsn = std::max(oldest, earliest); lsn < end; lsn += size) {
+        const QString name = segmentToRead(lsn, size, ends, check.timeline);
+        if (stored.contains(name) || stored.contains(name.left(16))) {
+            // The time says nothing about the contents if the segment was archived after its timeline had ended.
+            if (timelineOfName(name) == check.timeline || stored.value(name) < promoted)
+                previous = stored.value(name);
+            isInGap = false;
+            continue;
+        }
+        if (lsn >= start)
+            addMissingItem(check.missing, name);
+        if (!std::exchange(isInGap, true))
+            check.gaps.push_back({name, name, previous});
+        check.gaps.back().last = name;
+    }
+}
+
 } // namespace
 
 ArchiveCheck checkArchive(const CheckOutput &listing)
@@ -115,31 +153,7 @@ ArchiveCheck checkArchive(const CheckOutput &listing)
     quint64 end = *written / size * size;
     if (const QString next = waiting[QLatin1String("segment")].toString(); !next.isEmpty())
         end = std::min(end, segmentStart(next, size));
-    QHash<QString, qint64>
-        stored; // segments, with the time at which they were archived, and directories that were not listed
-    for (const QString &line : listing.value("segment") + listing.value("unlisted") + listing.value("older"))
-        stored.insert(line.left(24), line.mid(25).toLongLong());
-    constexpr quint64 mostSegments = 100'000;
-    const quint64 earliest = end - std::min(end, mostSegments * size);
-    const quint64 oldest = value("oldest").isEmpty() ? start : std::min(start, segmentStart(value("oldest"), size));
-    check.partial = listing.contains("unlisted") || earliest > start;
-    qint64 previous = 0;
-    bool isInGap = false;
-    for (quint64 lsn = std::max(oldest, earliest); lsn < end; lsn += size) {
-        const QString name = segmentToRead(lsn, size, ends, check.timeline);
-        if (stored.contains(name) || stored.contains(name.left(16))) {
-            // The time says nothing about the contents if the segment was archived after its timeline had ended.
-            if (timelineOfName(name) == check.timeline || stored.value(name) < position[u"promoted"].toInteger())
-                previous = stored.value(name);
-            isInGap = false;
-            continue;
-        }
-        if (lsn >= start)
-            addMissingItem(check.missing, name);
-        if (!std::exchange(isInGap, true))
-            check.gaps.push_back({name, name, previous});
-        check.gaps.back().last = name;
-    }
+    findGaps(listing, {start, end, size, position[u"promoted"].toInteger()}, ends, check);
     return check;
 }
 
