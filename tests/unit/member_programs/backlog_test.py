@@ -58,6 +58,15 @@ class Backlog(WalFixture):
                 self.assertTrue(restore_kept(self.wal, segment(8), self.wal.file("rewound"), is_rewind=True))
         self.assertEqual(sleep.call_count, 2)
 
+    def test_pg_rewind_stops_waiting_when_the_backlog_makes_no_progress(self):
+        self.add_unarchived(8)
+        keep_unarchived(self.wal)
+        with mock.patch("howdah.member.backlog.is_almost_full", return_value=True):
+            with mock.patch("time.sleep") as sleep:
+                sleep.side_effect = (os.utime(self.wal.backlog, (0, 0)) for _ in range(1))
+                self.assertTrue(restore_kept(self.wal, segment(8), self.wal.file("rewound"), is_rewind=True))
+        self.assertEqual(sleep.call_count, 1)
+
     def test_a_stopped_member_archives_only_valid_segments_before_the_fork(self):
         self.add_unarchived(3, 8, 9, 10)
         self.add_wal(segment(4), "ready", content(4, system=8))

@@ -27,6 +27,7 @@ from howdah.wal import (
 
 Ends = Dict[int, int]  # the LSN at which the cluster's history leaves each of its timelines
 NO_END = 1 << 64
+REWIND_WAIT_SECONDS = 600  # without progress of the backlog
 
 
 def ends_in(history: str) -> Ends:
@@ -105,13 +106,20 @@ def keep_unarchived(wal: Wal) -> None:
         log("%d of %d unarchived WAL files are kept in %s" % (len(kept + moved), len(names), wal.backlog))
 
 
+def may_free_space(wal: Wal) -> bool:
+    """The disk is almost full, and the backlog has changed recently, so waiting can still help."""
+    if not waiting_in(wal.backlog) or not is_almost_full(wal.directory, 0):
+        return False
+    return abs(time.time() - os.path.getmtime(wal.backlog)) < REWIND_WAIT_SECONDS
+
+
 def restore_kept(wal: Wal, name: str, target: str, is_rewind: bool) -> bool:
     """Only pg_rewind may read WAL from past the fork."""
     path = "%s/%s" % (wal.backlog, name)
     # pg_rewind has changed nothing yet, but cannot be repeated if it fills the disk. The repository will free the space.
-    if is_rewind and waiting_in(wal.backlog) and is_almost_full(wal.directory, 0):
+    if is_rewind and may_free_space(wal):
         log("pg_rewind waits for free space in %s, or until %s is archived" % (wal.directory, wal.backlog))
-        while waiting_in(wal.backlog) and is_almost_full(wal.directory, 0):
+        while may_free_space(wal):
             time.sleep(1)
     try:
         if is_rewind:
