@@ -62,7 +62,8 @@ QString whyNobodyLeads(const AlertInput &input)
             .arg(members.join(QStringLiteral(", ")));
     const bool anyRuns = std::any_of(status.members.begin(), status.members.end(),
                                      [](const MemberStatus &member) { return servesIn(member.state); });
-    return anyRuns ? AlertText::tr("no member has been promoted yet") : AlertText::tr("no member is running");
+    return anyRuns ? AlertText::tr("no member has been promoted yet")
+                   : AlertText::tr("no member reports a running PostgreSQL");
 }
 
 QStringList notServing(const ClusterStatus &status)

@@ -180,7 +180,12 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
     // A server in a crash loop is up part of the time.
     if (!servesIn(member.state) || facts.lastWords.contains(sight.input.project.patroniUnit()))
         found.push_back(stateAlert(sight.input, member));
+    const std::size_t before = found.size();
     addLag(sight, member, found);
+    if (member.state == QLatin1String("in archive recovery") && found.size() == before)
+        found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
+                                AlertText::tr("%1 is not streaming (state: in archive recovery).").arg(member.name), {},
+                                AlertText::tr("Wait. If the state does not change, check the member’s logs.")));
     if (member.pendingRestart)
         found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
                                 AlertText::tr("%1 has a pending restart.").arg(member.name),

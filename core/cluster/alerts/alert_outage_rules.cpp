@@ -98,6 +98,13 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
             AlertText::tr("On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres "
                           "-m 700 %2. Patroni then starts PostgreSQL again.")
                 .arg(member.name, shellQuoted(directory)));
+    // Patroni tries pg_rewind once. One that fails halfway, for example on a full disk, leaves data that never starts.
+    static const QRegularExpression diverged(QStringLiteral(
+        "requested timeline \\d+ (does not contain minimum recovery point|is not a child of this server's history)"));
+    if (words.contains(diverged) && !input.status.leader.isEmpty() && input.status.leader != member.name)
+        return alertOn(member.name, AlertKind::Timeline, AlertLevel::Problem,
+                       AlertText::tr("%1 has diverged, and Patroni has not rewound it.").arg(member.name), words,
+                       AlertText::tr("Reinitialize the member now: howdahctl reinit PROJECT %1.").arg(member.name));
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
     return problem(AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
                    input.status.paused

@@ -153,7 +153,7 @@ std::vector<BalancerStatus> balancerStatuses(const Project &project, const Clust
             status.unit = instance.unit;
             status.unitState = found.unit(instance.unit).active;
             status.listens = found.isListening(project.haproxy.primaryPort);
-            status.runs = status.unitState == QLatin1String("active") && status.listens;
+            status.runs = isUnitRunning(status.unitState) && status.listens;
             const auto markClosed = [&](BalancedPort &port) {
                 for (BalancedServer &server : port.servers)
                     server.closed = found.closedServers.contains(server.member);

@@ -171,10 +171,13 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
     }
 }
 
-QStringList ownSlots(const HostFacts &facts, const QJsonObject &permanent)
+/// Without Patroni's configuration, any slot may be a permanent one.
+QStringList ownSlots(const HostFacts &facts, const std::optional<QJsonObject> &permanent)
 {
-    QStringList names = facts.live ? facts.live->logicalSlots : QStringList();
-    names.removeIf([&](const QString &name) { return permanent.contains(name); });
+    if (!facts.live || !permanent)
+        return {};
+    QStringList names = facts.live->logicalSlots;
+    names.removeIf([&](const QString &name) { return permanent->contains(name); });
     return names;
 }
 
@@ -409,7 +412,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     status.postgresPort = project.postgres.port;
     status.services = serviceStatuses(project, facts);
     status.patroni = project.patroni;
-    QJsonObject permanentSlots;
+    std::optional<QJsonObject> permanentSlots;
     for (const HostFacts &host : facts) {
         if (!host.patroniConfig)
             continue;

@@ -3,6 +3,9 @@
 import os
 import signal
 
+import pathlib
+import types
+
 import pytest
 
 from conftest import Member, await_true, call
@@ -92,6 +95,19 @@ def test_without_proof_the_result_is_unknown(pair, monkeypatch, cause):
         pair.new.sql("ALTER SYSTEM SET synchronous_commit = off; SELECT pg_reload_conf()")
         pair.new.await_value("SHOW synchronous_commit", "off")
     assert [report.unknown for report in pair.reports()] == [cause]
+
+
+def test_a_full_disk_is_recorded_once_it_has_space(pair, monkeypatch):
+    watch = final_wal.PrimaryWatch(types.SimpleNamespace(cluster="demo", data=str(pair.old.data)))
+    monkeypatch.setattr(final_wal, "postmaster_pid", lambda _: int((pair.old.data / "postmaster.pid").read_text().split()[0]))
+    watch.follow(True)
+    pair.old.stop()
+    with monkeypatch.context() as full, pytest.raises(OSError):
+        full.setattr(final_wal, "replace_file", lambda *_: pathlib.Path("/dev/full").write_text("x"))
+        watch.follow(False)
+    (pair.old.data / "backup_label").touch()
+    watch.follow(False)
+    assert final_wal.read_final_wal(final_wal.directory_of(pair.wal, 1)).failure == "space"
 
 
 def test_a_copy_of_a_timeline_that_has_continued_is_removed(pair):

@@ -4,6 +4,7 @@ It runs before Patroni starts, and in the member check. It is a best effort, and
 will be promoted. The copy is never archived or replayed: losses.py only reads it.
 """
 
+import errno
 import fcntl
 import json
 import os
@@ -63,7 +64,7 @@ def is_rewound(wal: Wal, timeline: int) -> bool:
     return os.path.exists(wal.data + "/backup_label") or read_checkpoint_timeline(wal.data) > timeline
 
 
-def copy_final_wal(wal: Wal, timeline: int, run: float) -> None:
+def copy_final_wal(wal: Wal, timeline: int, run: float, lacked_space: bool = False) -> None:
     directory, deadline = directory_of(wal, timeline), time.monotonic() + MAX_SECONDS
     os.makedirs(wal.work, mode=0o700, exist_ok=True)
     with open(wal.work + "/final.lock", "a") as lock:
@@ -77,7 +78,8 @@ def copy_final_wal(wal: Wal, timeline: int, run: float) -> None:
         for name in [] if failure else names:
             if time.monotonic() > deadline or not copy("%s/%s" % (wal.directory, name), "%s/%s" % (directory, name)):
                 break
-        failure = failure or ("rewound" if is_rewound(wal, timeline) else "")
+        if not failure and is_rewound(wal, timeline):
+            failure = "space" if lacked_space else "rewound"
         replace_file(directory + "/copy.json", json.dumps(FinalWal(run, failure)._asdict()))
 
 
@@ -110,13 +112,20 @@ class PrimaryWatch:
     def __init__(self, settings: Settings) -> None:
         self.settings = settings
         self.server, self.timeline, self.run = Process(0), 0, 0.0
+        self.lacks_space = False
 
     def follow(self, is_primary: bool) -> None:
         if self.timeline and Process(self.server.pid).identity != self.server.identity:
             if has_orphans(self.settings.data):
                 return
             timeline, self.timeline = self.timeline, 0
-            copy_final_wal(Wal(self.settings.cluster, self.settings.data), timeline, self.run)
+            lacked_space, self.lacks_space = self.lacks_space, False
+            try:
+                copy_final_wal(Wal(self.settings.cluster, self.settings.data), timeline, self.run, lacked_space)
+            except OSError as error:
+                if error.errno == errno.ENOSPC:  # even for the note that says so; try again
+                    self.timeline, self.lacks_space = timeline, True
+                raise
         elif is_primary and not self.timeline and not os.path.exists(self.settings.data + "/standby.signal"):
             server, wal = Process(postmaster_pid(self.settings)), Wal(self.settings.cluster, self.settings.data)
             if server.is_alive():

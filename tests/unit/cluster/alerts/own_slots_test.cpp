@@ -46,4 +46,12 @@ TEST_F(OwnSlots, ThatWereLeftBehindAreAWarning)
     EXPECT_TRUE(alert->next.contains("pg_drop_replication_slot('feed')")) << alert->next.toStdString();
 }
 
+TEST_F(OwnSlots, AreUnknownWithoutPatronisConfiguration)
+{
+    cluster_.facts["pg2"].live->logicalSlots = QStringList{"cdc"};
+    for (HostFacts &facts : cluster_.facts)
+        facts.patroniConfig.reset();
+    EXPECT_FALSE(cluster_.alert(AlertKind::LeftSlot));
+}
+
 } // namespace howdah::test::own_slots_test

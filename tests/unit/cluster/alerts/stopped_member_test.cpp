@@ -70,6 +70,32 @@ TEST_F(StoppedMember, AMissingTablespaceDirectoryIsNamedWithItsRemedy)
     EXPECT_THAT(text(AlertKind::MemberState), HasSubstr("-m 700 '/srv/a b'"));
 }
 
+TEST_F(StoppedMember, AFailedRewindRequiresAReinitialization)
+{
+    cluster_.facts["pg2"].lastWords = {
+        {"patroni_demo.service", "FATAL: requested timeline 4 does not contain minimum recovery point 0/19000000"}};
+    stop("pg2", "starting");
+    EXPECT_THAT(text(AlertKind::Timeline), HasSubstr("howdahctl reinit PROJECT pg2"));
+}
+
+TEST_F(StoppedMember, AReplicaThatReadsTheArchiveHasAnAlertEvenWithoutLag)
+{
+    cluster_.facts["pg2"].patroni->insert("replication_state", "in archive recovery");
+    cluster_.setList([](QJsonObject &member) {
+        if (member["name"] == "pg2")
+            member["state"] = "in archive recovery";
+    });
+    EXPECT_FALSE(cluster_.status().isHealthy());
+    EXPECT_EQ(cluster_.alert(AlertKind::Lag).value_or(Alert()).host, "pg2");
+}
+
+TEST_F(StoppedMember, ALoadBalancerThatReloadsIsNotDown)
+{
+    for (auto &unit : cluster_.facts["lb1"].units)
+        unit.active = unit.active == "active" ? "reloading" : unit.active;
+    EXPECT_FALSE(cluster_.alert(AlertKind::Balancer));
+}
+
 TEST_F(StoppedMember, TheDiskOfALinkedDirectoryIsWatched)
 {
     HostFacts &facts = cluster_.facts["pg2"];
