@@ -20,6 +20,8 @@ RECOVERY_SECONDS = 300
 CONTROL_SECONDS = 90
 DETECTION_SECONDS = 24  # HAProxy drops a silent leader before its lock can expire: ttl - loop_wait - 1
 FENCE_SECONDS = 5
+SETTLED_SECONDS = 30
+MEMBERS = 3
 UNNOTICED_SECONDS = 30
 THROUGH_ENDPOINT = ("endpoint", "session")
 
@@ -104,6 +106,16 @@ def fences_only_faults(history):
             yield f"{fence['host']} fenced itself at {fence['at']:.0f}, without a fault"
 
 
+def fences_only_with_a_successor(history):
+    """When the disks of all members return together, a fence follows within seconds, and passes the rule above."""
+    for fence in history["fence"]:
+        recent = (
+            fault for fault in history["fault"] if fault["start"] <= fence["at"] <= fault["end"] + SETTLED_SECONDS
+        )
+        if any(fault["kind"].endswith("disk-hangs") and len(fault["hosts"].split()) == MEMBERS for fault in recent):
+            yield f"{fence['host']} fenced itself at {fence['at']:.0f}, although all members had the same fault"
+
+
 def status_is_true(history):
     times = [row["at"] for row in acknowledged(history, ["endpoint"])]
     for status in history["status"]:
@@ -147,6 +159,7 @@ RULES = [
     has_one_writer,
     reports_second_writer,
     fences_only_faults,
+    fences_only_with_a_successor,
     status_is_true,
     finds_the_leader,
     status_gives_a_reason,
