@@ -36,13 +36,13 @@ fault_disk-fails() {
     undo+=("$lab kill --keep-unsynced $1" "$lab start $1")
     as_root "$1" xfs_io -x -c shutdown "$wal_disk"
 }
-# PostgreSQL notices only when it needs a new file.
+# PostgreSQL notices only when it needs a new file, so this uses up the recycled ones.
 fault_disk-full() {
     for host; do
         undo+=("as_root $host rm -f $wal_disk/filler")
         as_root "$host" sh -c "fallocate -l \$((\$(df --output=avail $wal_disk | tail -n 1) - 1024))K $wal_disk/filler; cat /dev/zero >>$wal_disk/filler" || true
     done
-    timeout 5 "$lab" exec "$primary" runuser -u postgres -- env -C / psql -Xqc "$(printf "select pg_logical_emit_message(false, 'filler', ''), pg_switch_wal();%.0s" {1..25})"
+    timeout 20 "$lab" exec "$primary" runuser -u postgres -- env -C / psql -Xqc "$(printf "select pg_logical_emit_message(false, 'filler', ''), pg_switch_wal();%.0s" {1..40})" || true
 }
 fault_backend-crashes() { for host; do as_root "$host" kill -KILL "$(as_root "$host" pgrep -f -P "$(postmaster_of "$host")" checkpointer)"; done; }
 fault_postmaster-dies() { for host; do as_root "$host" kill -KILL "$(postmaster_of "$host")"; done; }
