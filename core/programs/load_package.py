@@ -1,4 +1,4 @@
-"""MAIN SOURCES [ARGUMENT...]: does what "python -m MAIN" does, with the modules of the package howdah in SOURCES.
+"""MAIN SOURCES... [ARGUMENT...]: does what "python -m MAIN" does, with the modules of the package howdah in SOURCES.
 
 Nothing is written to the host, whose disks may be full. This runs for every WAL file, so it imports little.
 """
@@ -9,7 +9,10 @@ from importlib.machinery import ModuleSpec
 from typing import Any, Optional
 
 MAIN = sys.argv.pop(1)
-PARTS = re.split(r"(?m)^#### (\S+)\.py\n", sys.argv.pop(1))
+TEXT = sys.argv.pop(1)
+while sys.argv[1:] and sys.argv[1].startswith("#### "):
+    TEXT += sys.argv.pop(1)
+PARTS = re.split(r"(?m)^#### (\S+)\.py\n", TEXT)
 SOURCES = {path.replace("/", "."): text for path, text in zip(PARTS[1::2], PARTS[2::2])}
 
 

@@ -25,6 +25,16 @@ QString shownName(const Command &command)
     return text.size() > 80 ? text.left(79) + QStringLiteral("…") : text;
 }
 
+/// For a command that is too long for a line. With the braces, one that is cut off does not run.
+Command readFromInput(const Command &command)
+{
+    const QByteArray words = "{ exec " + command.shellWords().toUtf8() + "\n}";
+    return Command::script(QStringLiteral(R"sh(eval "$(head -c "$1")")sh"), {QString::number(words.size())})
+        .as(command.user())
+        .withInput(words)
+        .withSecretInput(Secret(command.input()));
+}
+
 Result<ssh::Connection> logIn(const HostAddress &address, ssh::SharedState &shared, bool isReconnect,
                               const std::stop_token &stop)
 {
@@ -68,7 +78,9 @@ public:
             if (*output)
                 return std::move(**output);
         }
-        const Result<ssh::Privilege::Line> line = wrap(command, plainRun, stop);
+        Result<ssh::Privilege::Line> line = wrap(command, plainRun, stop);
+        if (line && line->text.toUtf8().size() > longestLine)
+            line = wrap(readFromInput(command), plainRun, stop);
         if (!line)
             return fail(line.error());
         return execute(*line, shownName(command), limit, stop, sink);
@@ -149,12 +161,6 @@ private:
                                   std::chrono::milliseconds limit, const std::stop_token &stop, const OutputSink &sink)
     {
         const QByteArray bytes = line.text.toUtf8();
-        if (bytes.size() > longestLine) {
-            return fail(
-                ErrorKind::Usage,
-                QStringLiteral("`%1` is too long for one command line (%2 KiB).").arg(shown).arg(bytes.size() / 1024),
-                QStringLiteral("This is a bug in Howdah: text of this size must be passed on standard input."));
-        }
         if (stop.stop_requested())
             return ssh::stopped(endpoint_);
         if (!connection_.link || !connection_.link->alive())

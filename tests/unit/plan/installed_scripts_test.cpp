@@ -82,9 +82,8 @@ TEST(InstalledScripts, EachProgramFitsIntoAnArgument)
     const QDir package(sourcePath("/core/programs/howdah"));
     for (QDirIterator files(package.path(), {"*.py"}, QDir::Files, QDirIterator::Subdirectories); files.hasNext();) {
         const QString module = package.relativeFilePath(files.next()).chopped(3).replace('/', '.');
-        if (module.startsWith("member.")) // installed as a file
-            continue;
-        EXPECT_LT(hostProgramArguments(qPrintable(module), {}).first().size(), 128 * 1024) << module.toStdString();
+        for (const QString &argument : hostProgramArguments(qPrintable(module), {}))
+            EXPECT_LT(argument.toUtf8().size(), 128 * 1024) << module.toStdString();
     }
 }
 

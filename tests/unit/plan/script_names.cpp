@@ -44,7 +44,9 @@ std::vector<NamedScript> namedScripts()
         add(hostScript(qPrintable(name)), name);
         if (name.startsWith("howdah/")) {
             const QString module = name.section('/', 1).chopped(3).replace('/', '.');
-            add(hostProgramArguments(qPrintable(module), {}).first(), "modules");
+            const QStringList arguments = hostProgramArguments(qPrintable(module), {});
+            for (const QString &sources : arguments.first(arguments.size() - 2))
+                add(sources, "modules");
         }
     }
     add(hostProgramFile({"member.wal_transfer", "site.control", "member.check"}), "member programs");

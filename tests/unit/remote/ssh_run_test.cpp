@@ -40,6 +40,15 @@ TEST_F(SshTest, wordsReachTheCommandAsTheyAre)
     EXPECT_EQ(QString::fromUtf8(output->out), QStringLiteral("[it's][$HOME `id`][ü\n*]"));
 }
 
+TEST_F(SshTest, aCommandThatIsTooLongForALineKeepsItsWordsAndItsInput)
+{
+    const QString word(100'000, u'\'');
+    const Result<CommandOutput> output =
+        run(Command::script("printf %s \"$1$2\" | wc -c; cat", {word, word}).as("").withInput("input"));
+    ASSERT_TRUE(output);
+    EXPECT_EQ(output->out, "200000\ninput");
+}
+
 TEST_F(SshTest, commandsRunInAHarmlessFolderWithAParsableLocale)
 {
     const auto output = run(Command::script(QStringLiteral("pwd; echo $LC_ALL")));

@@ -21,12 +21,10 @@ TEST(HostProgram, has_only_the_modules_that_it_imports)
     EXPECT_FALSE(sources.contains("#### howdah/upgrade/"));
 }
 
-// Linux limits one argument to 128 KiB. A command that is not detached is one argument of the login shell.
-TEST(HostProgram, fits_into_an_argument)
+TEST(HostProgram, a_large_one_runs_from_several_arguments)
 {
-    for (const char *module : {"restore.main", "restore_test.main", "upgrade.check", "upgrade.rehearsal"})
-        EXPECT_LT(hostProgramArguments(module, {}).first().size(), 120'000) << module;
-    EXPECT_LT(shellQuoted(hostProgram("extract.main", {}).shellWords()).size(), 120'000);
+    ASSERT_GT(hostProgramArguments("migrate.cutover", {}).size(), 3);
+    EXPECT_THAT(runHere(hostProgram("migrate.cutover", {}), {}).err.toStdString(), HasSubstr("TypeError: the key "));
 }
 
 TEST(HostProgram, a_traceback_names_the_module_and_shows_its_line)
