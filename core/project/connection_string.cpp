@@ -129,14 +129,15 @@ bool canUsePooler(const Project &project, const ConnectionWish &wish)
 
 QString loginOf(const Project &project, const ConnectionWish &wish)
 {
-    const DatabaseUser *user = findUser(project, wish.user);
-    return user != nullptr ? currentLogin(*user) : ownerOf(wish.database);
+    const DatabaseUser *user = findUser(project, wish.user.isEmpty() ? ownerOf(wish.database) : wish.user);
+    return user != nullptr ? currentLogin(*user) : wish.user.isEmpty() ? ownerOf(wish.database) : wish.user;
 }
 
 QString passwordSecretOf(const Project &project, const ConnectionWish &wish)
 {
-    return wish.user.isEmpty() ? secret_name::databaseOwner(wish.database.owner)
-                               : secret_name::user(loginOf(project, wish));
+    const QString login = loginOf(project, wish);
+    return wish.user.isEmpty() && login == ownerOf(wish.database) ? secret_name::databaseOwner(wish.database.owner)
+                                                                  : loginSecret(project, login);
 }
 
 QStringList clientEndpoints(const Project &project, const ConnectionWish &wish)

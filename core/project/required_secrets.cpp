@@ -65,7 +65,7 @@ std::vector<RequiredSecret> requiredSecrets(const Project &project)
     generated(QLatin1String(secret_name::replication), Words::tr("password of the replication role"));
     generated(QLatin1String(secret_name::rewind), Words::tr("password of the pg_rewind role"));
     generated(QLatin1String(secret_name::restApi), Words::tr("password of the Patroni REST API"));
-    for (const QString &owner : databaseOwners(project))
+    for (const QString &owner : enabledOwners(project))
         generated(secret_name::databaseOwner(owner), Words::tr("password of the database owner %1").arg(owner));
     for (const QString &login : passwordLogins(project))
         generated(secret_name::user(login), Words::tr("password of user %1").arg(login));

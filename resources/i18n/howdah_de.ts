@@ -1373,10 +1373,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>es wurde noch kein Mitglied befördert</translation>
     </message>
     <message>
-        <source>no member is running</source>
-        <translation>kein Mitglied läuft</translation>
-    </message>
-    <message>
         <source>Could not read the status of any host: %1</source>
         <translation>Konnte den Status von keinem Host lesen: %1</translation>
     </message>
@@ -3234,6 +3230,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>this member is the leader, and its lock expires unless Patroni returns</source>
         <translation>dieses Mitglied ist der Leader, und seine Sperre läuft ab, wenn Patroni nicht zurückkehrt</translation>
+    </message>
+    <message>
+        <source>no member reports a running PostgreSQL</source>
+        <translation>kein Mitglied meldet ein laufendes PostgreSQL</translation>
+    </message>
+    <message>
+        <source>%1 has diverged, and Patroni has not rewound it.</source>
+        <translation>%1 ist divergiert, und Patroni hat es nicht zurückgespult.</translation>
+    </message>
+    <message>
+        <source>%1 is not streaming (state: in archive recovery).</source>
+        <translation>%1 streamt nicht (Zustand: in archive recovery).</translation>
     </message>
 </context>
 <context>
@@ -5639,6 +5647,117 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Check both sites with howdahctl status.</source>
         <translation>Prüfen Sie beide Standorte mit howdahctl status.</translation>
     </message>
+    <message>
+        <source>the copy has differences that were not accepted (%1)</source>
+        <translation>die Kopie hat Unterschiede, die nicht akzeptiert wurden (%1)</translation>
+    </message>
+    <message>
+        <source>The source accepts writes. To see and accept them, repeat howdahctl migrate PROJECT cutover.</source>
+        <translation>Die Quelle nimmt Schreibzugriffe an. Um die Unterschiede zu sehen und zu akzeptieren, wiederholen Sie howdahctl migrate PROJECT cutover.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Difference</name>
+    <message>
+        <source>In %1, %3 can do more than before: %2.</source>
+        <translation>In %1 darf %3 mehr als zuvor: %2.</translation>
+    </message>
+    <message>
+        <source>Check the login&apos;s memberships, attributes and level in the cluster.</source>
+        <translation>Prüfen Sie Mitgliedschaften, Attribute und Zugriffsstufe des Logins im Cluster.</translation>
+    </message>
+    <message>
+        <source>In %1, %3 can do less than before: %2.</source>
+        <translation>In %1 darf %3 weniger als zuvor: %2.</translation>
+    </message>
+    <message>
+        <source>Grant what is needed after the cutover.</source>
+        <translation>Gewähren Sie das Nötige nach der Umschaltung.</translation>
+    </message>
+    <message>
+        <source>In %1, the cluster&apos;s own %3 gets more than the project declares: %2.</source>
+        <translation>In %1 erhält das Login %3 des Clusters mehr, als das Projekt festlegt: %2.</translation>
+    </message>
+    <message>
+        <source>Rename the source&apos;s role of that name, or revoke its privileges there.</source>
+        <translation>Benennen Sie die gleichnamige Rolle der Quelle um, oder entziehen Sie ihr dort die Privilegien.</translation>
+    </message>
+    <message>
+        <source>In %1, the copied %3 can reach beyond the migrated databases: %2.</source>
+        <translation>In %1 reicht das kopierte Login %3 über die migrierten Datenbanken hinaus: %2.</translation>
+    </message>
+    <message>
+        <source>Revoke these privileges, or give the objects another owner.</source>
+        <translation>Entziehen Sie diese Privilegien, oder geben Sie den Objekten einen anderen Eigentümer.</translation>
+    </message>
+    <message>
+        <source>In %1, every role can call functions that run with their owner&apos;s privileges: %2.</source>
+        <translation>In %1 kann jede Rolle Funktionen aufrufen, die mit den Privilegien ihres Eigentümers laufen: %2.</translation>
+    </message>
+    <message>
+        <source>To prevent that, set postgres.private_databases.</source>
+        <translation>Um das zu verhindern, setzen Sie postgres.private_databases.</translation>
+    </message>
+    <message>
+        <source>In %1, the settings of %3 differ: %2.</source>
+        <translation>In %1 weichen die Einstellungen von %3 ab: %2.</translation>
+    </message>
+    <message>
+        <source>Set them alike with ALTER ROLE, or in postgres.parameters.</source>
+        <translation>Gleichen Sie sie mit ALTER ROLE oder in postgres.parameters an.</translation>
+    </message>
+    <message>
+        <source>The project declares them, or the members lack the locale.</source>
+        <translation>Das Projekt legt sie fest, oder den Mitgliedern fehlt die Locale.</translation>
+    </message>
+    <message>
+        <source>In %1, the data of %2 differs.</source>
+        <translation>In %1 weichen die Daten von %2 ab.</translation>
+    </message>
+    <message>
+        <source>Start the migration again with --replace.</source>
+        <translation>Starten Sie die Migration mit --replace erneut.</translation>
+    </message>
+    <message>
+        <source>In %1, the generated column %2 has other values.</source>
+        <translation>In %1 hat die generierte Spalte %2 andere Werte.</translation>
+    </message>
+    <message>
+        <source>Its function has changed, or depends on the session. Update the source&apos;s rows, then start the migration again with --replace.</source>
+        <translation>Ihre Funktion hat sich geändert oder hängt von der Sitzung ab. Aktualisieren Sie die Zeilen der Quelle, und starten Sie die Migration mit --replace erneut.</translation>
+    </message>
+    <message>
+        <source>In %1, %2 belongs to an extension that does not dump all of its data.</source>
+        <translation>In %1 gehört %2 zu einer Erweiterung, die nicht alle ihre Daten in den Dump schreibt.</translation>
+    </message>
+    <message>
+        <source>Copy that data after the cutover.</source>
+        <translation>Kopieren Sie diese Daten nach der Umschaltung.</translation>
+    </message>
+    <message>
+        <source>In %1, the materialized view %2 cannot be refreshed, and is empty.</source>
+        <translation>In %1 lässt sich die materialisierte Sicht %2 nicht aktualisieren und ist leer.</translation>
+    </message>
+    <message>
+        <source>The run log has the error. Correct the view on the source, then start the migration again with --replace.</source>
+        <translation>Der Fehler steht im Laufprotokoll. Korrigieren Sie die Sicht auf der Quelle, und starten Sie die Migration mit --replace erneut.</translation>
+    </message>
+    <message>
+        <source>In %1, materialized views were refreshed, and have other rows: %2.</source>
+        <translation>In %1 wurden materialisierte Sichten aktualisiert und haben andere Zeilen: %2.</translation>
+    </message>
+    <message>
+        <source>In %1, REFRESH will fail, because a function names an object without its schema: %2.</source>
+        <translation>In %1 wird REFRESH fehlschlagen, weil eine Funktion ein Objekt ohne sein Schema nennt: %2.</translation>
+    </message>
+    <message>
+        <source>Run ALTER FUNCTION with SET search_path.</source>
+        <translation>Führen Sie ALTER FUNCTION mit SET search_path aus.</translation>
+    </message>
+    <message>
+        <source>In %1, this could not be read, and was not compared: %2.</source>
+        <translation>In %1 war Folgendes nicht lesbar und wurde nicht verglichen: %2.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::EarlierText</name>
@@ -7690,10 +7809,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Replikation benötigt diese Einstellungen in der Quelle: %1</translation>
     </message>
     <message>
-        <source>Set statement_timeout with ALTER ROLE. The others require a restart of the source.</source>
-        <translation>Setzen Sie statement_timeout mit ALTER ROLE. Die anderen erfordern einen Neustart der Quelle.</translation>
-    </message>
-    <message>
         <source>replication needs higher limits in the cluster: %1</source>
         <translation>die Replikation benötigt höhere Grenzwerte im Cluster: %1</translation>
     </message>
@@ -7746,28 +7861,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster hat diese Rollen bereits: %1</translation>
     </message>
     <message>
-        <source>They keep their passwords, and get the members and privileges that they have on the source.</source>
-        <translation>Sie behalten ihre Passwörter und erhalten die Mitglieder und Privilegien, die sie in der Quelle haben.</translation>
-    </message>
-    <message>
-        <source>memberships in superusers and roles of the server are not copied: %1</source>
-        <translation>Mitgliedschaften in Superusern und Rollen des Servers werden nicht kopiert: %1</translation>
-    </message>
-    <message>
-        <source>Grant the privileges that these roles need after the cutover.</source>
-        <translation>Gewähren Sie diesen Rollen nach der Umschaltung die nötigen Privilegien.</translation>
-    </message>
-    <message>
         <source>the database %1 is not migrated, although it has %2</source>
         <translation>die Datenbank %1 wird nicht migriert, obwohl sie %2 enthält</translation>
     </message>
     <message>
         <source>To include it, give it another name, as postgres=NEW-NAME.</source>
         <translation>Um sie einzuschließen, geben Sie ihr einen anderen Namen, als postgres=NEUER-NAME.</translation>
-    </message>
-    <message>
-        <source>the database %1 belongs to %2 on the source, but the project names another owner</source>
-        <translation>die Datenbank %1 gehört in der Quelle %2, aber das Projekt nennt einen anderen Eigentümer</translation>
     </message>
     <message>
         <source>Change the owner in the project, so that its users get access to new tables.</source>
@@ -7780,10 +7879,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Create them again after the cutover.</source>
         <translation>Legen Sie sie nach der Umschaltung neu an.</translation>
-    </message>
-    <message>
-        <source>in the database %1, tables without a key are copied during the downtime: %2</source>
-        <translation>in der Datenbank %1 werden Tabellen ohne Schlüssel während der Ausfallzeit kopiert: %2</translation>
     </message>
     <message>
         <source>Give the large ones a primary key. If one has a foreign key, TRUNCATE CASCADE stops the replication.</source>
@@ -7836,6 +7931,94 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Stop them yourself before the cutover, and confirm that.</source>
         <translation>Beenden Sie sie vor der Umschaltung selbst und bestätigen Sie das.</translation>
+    </message>
+    <message>
+        <source>Set the timeouts for the migration&apos;s user with ALTER ROLE. The others require a restart of the source.</source>
+        <translation>Setzen Sie die Zeitlimits für den Benutzer der Migration mit ALTER ROLE. Die anderen erfordern einen Neustart der Quelle.</translation>
+    </message>
+    <message>
+        <source>in the database %1, objects require a superuser as their owner, but would have none: %2</source>
+        <translation>in der Datenbank %1 brauchen Objekte einen Superuser als Eigentümer, hätten aber keinen: %2</translation>
+    </message>
+    <message>
+        <source>Drop them on the source, and create them again after the cutover.</source>
+        <translation>Löschen Sie sie auf der Quelle, und legen Sie sie nach der Umschaltung neu an.</translation>
+    </message>
+    <message>
+        <source>the database %1 cannot belong to %2, which is a superuser, reserved or missing</source>
+        <translation>die Datenbank %1 kann nicht %2 gehören, weil die Rolle ein Superuser ist, reserviert ist oder fehlt</translation>
+    </message>
+    <message>
+        <source>Deploy the project, or choose a role of the source or the cluster with --owner.</source>
+        <translation>Stellen Sie das Projekt bereit, oder wählen Sie mit --owner eine Rolle der Quelle oder des Clusters.</translation>
+    </message>
+    <message>
+        <source>with another owner of the database %1, %2 and its members would lose their access</source>
+        <translation>mit einem anderen Eigentümer der Datenbank %1 verlören %2 und die Mitglieder dieser Rolle ihren Zugriff</translation>
+    </message>
+    <message>
+        <source>Keep the owner, or choose a role that has no other database and is not a member of it.</source>
+        <translation>Behalten Sie den Eigentümer, oder wählen Sie eine Rolle, die keine andere Datenbank hat und nicht sein Mitglied ist.</translation>
+    </message>
+    <message>
+        <source>in the database %1, SECURITY DEFINER functions will no longer run as a superuser: %2</source>
+        <translation>in der Datenbank %1 laufen Funktionen mit SECURITY DEFINER künftig nicht mehr als Superuser: %2</translation>
+    </message>
+    <message>
+        <source>If one must, give it back to postgres after the cutover.</source>
+        <translation>Falls eine das muss, geben Sie sie nach der Umschaltung an postgres zurück.</translation>
+    </message>
+    <message>
+        <source>They keep their passwords and attributes. In the migrated databases, they get the source&apos;s privileges and settings.</source>
+        <translation>Sie behalten ihre Passwörter und Attribute. In den migrierten Datenbanken erhalten sie die Privilegien und Einstellungen der Quelle.</translation>
+    </message>
+    <message>
+        <source>memberships that would apply beyond the migrated databases are not copied: %1</source>
+        <translation>Mitgliedschaften, die über die migrierten Datenbanken hinaus gälten, werden nicht kopiert: %1</translation>
+    </message>
+    <message>
+        <source>The comparison lists the access that is lost. Grant it after the cutover.</source>
+        <translation>Der Vergleich nennt den Zugriff, der verloren geht. Gewähren Sie ihn nach der Umschaltung.</translation>
+    </message>
+    <message>
+        <source>attributes that apply to the whole cluster are not copied: %1</source>
+        <translation>Attribute, die für den ganzen Cluster gelten, werden nicht kopiert: %1</translation>
+    </message>
+    <message>
+        <source>If a role needs one, run ALTER ROLE after the cutover.</source>
+        <translation>Falls eine Rolle eines braucht, führen Sie nach der Umschaltung ALTER ROLE aus.</translation>
+    </message>
+    <message>
+        <source>the database %1 keeps settings of the source&apos;s server: %2</source>
+        <translation>die Datenbank %1 behält Einstellungen des Quellservers: %2</translation>
+    </message>
+    <message>
+        <source>To use those of the cluster, run ALTER DATABASE with RESET after the cutover.</source>
+        <translation>Um die des Clusters zu verwenden, führen Sie nach der Umschaltung ALTER DATABASE mit RESET aus.</translation>
+    </message>
+    <message>
+        <source>the database %1 and its owner&apos;s objects get another owner: %2</source>
+        <translation>die Datenbank %1 und die Objekte ihres Eigentümers erhalten einen anderen Eigentümer: %2</translation>
+    </message>
+    <message>
+        <source>To keep the owner, name it in the project, or with --owner.</source>
+        <translation>Um den Eigentümer zu behalten, nennen Sie ihn im Projekt oder mit --owner.</translation>
+    </message>
+    <message>
+        <source>the database %1 belongs to %2, with which no application can log in to the cluster</source>
+        <translation>die Datenbank %1 gehört %2, womit sich keine Anwendung am Cluster anmelden kann</translation>
+    </message>
+    <message>
+        <source>Choose another owner with --owner.</source>
+        <translation>Wählen Sie mit --owner einen anderen Eigentümer.</translation>
+    </message>
+    <message>
+        <source>the database %1 will belong to %2, but the project names another owner</source>
+        <translation>die Datenbank %1 wird %2 gehören, aber das Projekt nennt einen anderen Eigentümer</translation>
+    </message>
+    <message>
+        <source>in the database %1, tables without a key, or with forced row security, are copied during the downtime: %2</source>
+        <translation>in der Datenbank %1 werden Tabellen ohne Schlüssel oder mit erzwungener Zeilensicherheit während der Ausfallzeit kopiert: %2</translation>
     </message>
 </context>
 <context>
@@ -19806,10 +19989,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Jede Datenbank der Quelle erhält eine Publikation und einen Replikations-Slot namens %1_OID. Die Quelle bewahrt für den Slot bis zur Umschaltung oder zum Abbruch WAL auf. Ändern Sie bis dahin ihr Schema nicht.</translation>
     </message>
     <message>
-        <source>The source is only read. Its schema changes wait while pg_dump runs.</source>
-        <translation>Die Quelle wird nur gelesen. Ihre Schemaänderungen warten, solange pg_dump läuft.</translation>
-    </message>
-    <message>
         <source>The source&apos;s roles are created in the cluster. Until the cutover, each copy has the name of its database followed by _migration.</source>
         <translation>Die Rollen der Quelle werden im Cluster angelegt. Bis zur Umschaltung heißt jede Kopie wie ihre Datenbank, gefolgt von _migration.</translation>
     </message>
@@ -19850,16 +20029,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1: Tabellen: %2, Zeilen: %3, Sequenzen: %4, Large Objects: %5</translation>
     </message>
     <message>
-        <source>The contents of all these rows and large objects, and the values of the sequences, are equal.</source>
-        <translation>Die Inhalte aller dieser Zeilen und Large Objects sowie die Werte der Sequenzen sind gleich.</translation>
-    </message>
-    <message>
         <source>Only the numbers of rows and large objects, and the values of the sequences, were compared.</source>
         <translation>Verglichen wurden nur die Anzahl der Zeilen und Large Objects sowie die Werte der Sequenzen.</translation>
-    </message>
-    <message>
-        <source>Materialized views were refreshed, and tables of extensions were copied; neither was compared.</source>
-        <translation>Materialisierte Sichten wurden aktualisiert und Tabellen von Erweiterungen kopiert; beide wurden nicht verglichen.</translation>
     </message>
     <message>
         <source>Floats inside arrays and other types were compared to 15 digits, or 6 for real.</source>
@@ -20432,6 +20603,78 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>the promotion of %1 is withdrawn, and the link can be restored</source>
         <translation>die Beförderung von %1 ist zurückgenommen, und die Verbindung kann wiederhergestellt werden</translation>
+    </message>
+    <message>
+        <source>To cut over anyway, accept it (--accept %1).</source>
+        <translation>Um trotzdem umzuschalten, akzeptieren Sie den Unterschied (--accept %1).</translation>
+    </message>
+    <message>
+        <source>Accepted: %1</source>
+        <translation>Akzeptiert: %1</translation>
+    </message>
+    <message>
+        <source>The last cutover has found: %1</source>
+        <translation>Die letzte Umschaltung hat gefunden: %1</translation>
+    </message>
+    <message>
+        <source>The copy and the copied logins stay closed until this access is removed or accepted.</source>
+        <translation>Die Kopie und die kopierten Logins bleiben gesperrt, bis dieser Zugriff entfernt oder akzeptiert ist.</translation>
+    </message>
+    <message>
+        <source>The source is only read. Its schema changes wait while pg_dump runs. Its applications stop in the cutover, which copies again.</source>
+        <translation>Die Quelle wird nur gelesen. Ihre Schemaänderungen warten, während pg_dump läuft. Ihre Anwendungen stehen während der Umschaltung still, die erneut kopiert.</translation>
+    </message>
+    <message>
+        <source>The contents of these rows and large objects, and the values of the sequences, were compared.</source>
+        <translation>Der Inhalt dieser Zeilen und Large Objects und die Werte der Sequenzen wurden verglichen.</translation>
+    </message>
+    <message>
+        <source>The access and settings of each login were compared. The rows of extensions were not.</source>
+        <translation>Zugriff und Einstellungen jedes Logins wurden verglichen, die Zeilen von Erweiterungen nicht.</translation>
+    </message>
+    <message>
+        <source>No login can use %1 yet. Add a user, and grant it access.</source>
+        <translation>Noch kein Login kann %1 verwenden. Fügen Sie einen Benutzer hinzu, und gewähren Sie ihm Zugriff.</translation>
+    </message>
+    <message>
+        <source>%1 has no password yet. Set one on the leader, with \password in psql.</source>
+        <translation>%1 hat noch kein Passwort. Setzen Sie eines auf dem Leader, mit \password in psql.</translation>
+    </message>
+    <message>
+        <source>Add %1 to the project with howdahctl users PROJECT --adopt.</source>
+        <translation>Fügen Sie %1 mit howdahctl users PROJECT --adopt zum Projekt hinzu.</translation>
+    </message>
+    <message>
+        <source>Large objects that were recovered with the table: %1.</source>
+        <translation>Large Objects, die mit der Tabelle wiederhergestellt wurden: %1.</translation>
+    </message>
+    <message>
+        <source>Large objects that have changed since, and were recovered with new OIDs: %1.</source>
+        <translation>Large Objects, die sich seither geändert haben und mit neuen OIDs wiederhergestellt wurden: %1.</translation>
+    </message>
+    <message>
+        <source>Login %1 has attributes beyond its access levels: %2.</source>
+        <translation>Das Login %1 hat Attribute über seine Zugriffsstufen hinaus: %2.</translation>
+    </message>
+    <message>
+        <source>Login %1 can do more than the project declares: %2.</source>
+        <translation>Das Login %1 darf mehr, als das Projekt festlegt: %2.</translation>
+    </message>
+    <message>
+        <source>Login %1 can read rows that the table in parentheses hides from it: %2. Revoke SELECT on these, or give them the same policies.</source>
+        <translation>Das Login %1 kann Zeilen lesen, die die Tabelle in Klammern vor ihm verbirgt: %2. Entziehen Sie SELECT darauf, oder geben Sie ihnen dieselben Policies.</translation>
+    </message>
+    <message>
+        <source>Login %1 differs from its user in %2. Run ALTER ROLE for both logins.</source>
+        <translation>Das Login %1 weicht in %2 von seinem Benutzer ab. Führen Sie ALTER ROLE für beide Logins aus.</translation>
+    </message>
+    <message>
+        <source>Login %1 is not in the project.</source>
+        <translation>Das Login %1 ist nicht im Projekt.</translation>
+    </message>
+    <message>
+        <source>Database %1, which belongs to %2, is not in the project.</source>
+        <translation>Die Datenbank %1, die %2 gehört, ist nicht im Projekt.</translation>
     </message>
 </context>
 <context>
@@ -22387,6 +22630,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>the other site has no repository</source>
         <translation>der andere Standort hat kein Repository</translation>
+    </message>
+    <message>
+        <source>the rule &quot;%1&quot; may not apply to %2, because it takes its names from a file</source>
+        <translation>die Regel „%1“ gilt möglicherweise nicht für %2, weil sie ihre Namen aus einer Datei liest</translation>
+    </message>
+    <message>
+        <source>List the names in the rule.</source>
+        <translation>Führen Sie die Namen in der Regel auf.</translation>
     </message>
 </context>
 <context>
@@ -27901,14 +28152,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Die der Quelle, oder alle. Umbenennen: alt=neu</translation>
     </message>
     <message>
-        <source>Offline: down for the whole copy</source>
-        <translation>Offline: Ausfall während der ganzen Kopie</translation>
-    </message>
-    <message>
-        <source>Online: down only for the cutover</source>
-        <translation>Online: Ausfall nur beim Umschalten</translation>
-    </message>
-    <message>
         <source>Source</source>
         <translation>Quelle</translation>
     </message>
@@ -27991,6 +28234,30 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Enter the source and its password.</source>
         <translation>Geben Sie die Quelle und ihr Passwort ein.</translation>
+    </message>
+    <message>
+        <source>That of the project, or else of the source</source>
+        <translation>Der des Projekts, sonst der der Quelle</translation>
+    </message>
+    <message>
+        <source>Differences to accept</source>
+        <translation>Zu akzeptierende Unterschiede</translation>
+    </message>
+    <message>
+        <source>Offline: the cutover stops the source, and copies everything</source>
+        <translation>Offline: Die Umschaltung sperrt die Quelle und kopiert alles</translation>
+    </message>
+    <message>
+        <source>Online: the cutover stops the source briefly</source>
+        <translation>Online: Die Umschaltung sperrt die Quelle kurz</translation>
+    </message>
+    <message>
+        <source>Owner</source>
+        <translation>Eigentümer</translation>
+    </message>
+    <message>
+        <source>Accept</source>
+        <translation>Akzeptieren</translation>
     </message>
 </context>
 <context>
@@ -29648,6 +29915,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Type the new value of %1.</source>
         <translation>Geben Sie den neuen Wert von %1 ein.</translation>
+    </message>
+    <message>
+        <source>New connections fail until the applications have the new password</source>
+        <translation>Neue Verbindungen schlagen fehl, bis die Anwendungen das neue Passwort haben</translation>
+    </message>
+    <message>
+        <source>The old password stops working at once, and “Connect” has the new one. To avoid the outage, use “Rotate password…” in “Databases and users”.</source>
+        <translation>Das alte Passwort gilt sofort nicht mehr; „Verbinden“ zeigt das neue. Um den Ausfall zu vermeiden, verwenden Sie „Neues Passwort…“ in „Datenbanken und Benutzer“.</translation>
     </message>
 </context>
 <context>
@@ -34326,10 +34601,6 @@ Nicht enthalten: %2.</translation>
         <translation>Benutzer</translation>
     </message>
     <message>
-        <source>Only the owners of the databases can log in.</source>
-        <translation>Nur die Eigentümer der Datenbanken können sich anmelden.</translation>
-    </message>
-    <message>
         <source>Takes the user&apos;s access away at the next deployment. Howdah never drops a role.</source>
         <translation>Entzieht dem Benutzer bei der nächsten Bereitstellung den Zugriff. Howdah löscht nie eine Rolle.</translation>
     </message>
@@ -34400,6 +34671,30 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>These sessions still use it, and will be terminated:</source>
         <translation>Diese Sitzungen verwenden es noch und werden beendet:</translation>
+    </message>
+    <message>
+        <source>The project has no database with an owner, and no user.</source>
+        <translation>Das Projekt hat weder eine Datenbank mit Eigentümer noch einen Benutzer.</translation>
+    </message>
+    <message>
+        <source>Rotate password</source>
+        <translation>Passwort wechseln</translation>
+    </message>
+    <message>
+        <source>Enable the login %1 with a new password?</source>
+        <translation>Das Login %1 mit einem neuen Passwort aktivieren?</translation>
+    </message>
+    <message>
+        <source>1. Deploy. %1 keeps working, and %2 gets the same access.
+2. Give the applications the new connection string, which Howdah then shows.
+3. Click “Finish rotation…” to disable %1.</source>
+        <translation>1. Stellen Sie bereit. %1 funktioniert weiter, und %2 erhält denselben Zugriff.
+2. Geben Sie den Anwendungen die neue Verbindungszeichenfolge, die Howdah dann zeigt.
+3. Klicken Sie auf „Wechsel beenden…“, um %1 zu deaktivieren.</translation>
+    </message>
+    <message>
+        <source>&amp;Enable and review</source>
+        <translation>&amp;Aktivieren und prüfen</translation>
     </message>
 </context>
 <context>
@@ -34535,6 +34830,22 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>%1 more not shown</source>
         <translation>%1 weitere nicht angezeigt</translation>
+    </message>
+    <message>
+        <source>Not in the project</source>
+        <translation>Nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>login %1</source>
+        <translation>Login %1</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>Datenbank %1</translation>
+    </message>
+    <message>
+        <source>Add to the project</source>
+        <translation>Zum Projekt hinzufügen</translation>
     </message>
 </context>
 <context>

@@ -60,8 +60,10 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent, const 
     setAttribute(Qt::WA_DeleteOnClose);
     resize(640, 0);
     user_->addItem(tr("The database's owner"));
-    for (const DatabaseUser &known : project_.postgres.users)
-        user_->addItem(known.name, known.name);
+    for (const DatabaseUser &known : project_.postgres.users) {
+        if (!isOwner(project_, known.name))
+            user_->addItem(known.name, known.name);
+    }
     for (const Database &database : project_.postgres.databases)
         database_->addItem(database.name);
     if (database_->count() == 0)
@@ -118,6 +120,8 @@ ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent, const 
     connect(user_, &QComboBox::currentIndexChanged, this, &ConnectionDialog::followUser);
     if (!user.isEmpty()) {
         user_->setCurrentIndex(std::max(0, user_->findData(user)));
+        if (isOwner(project_, user))
+            database_->setCurrentText(accessLevels(project_, {user}).firstKey());
         form_->setCurrentIndex(form_->findData(static_cast<int>(ConnectionForm::Uri)));
     }
     follow();

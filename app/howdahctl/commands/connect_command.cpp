@@ -62,8 +62,8 @@ int runConnect(const CommonOptions &common, const ConnectOptions &options)
     const Result<DatabaseUser> user = options.user.isEmpty() ? DatabaseUser() : requireUser(*project, options.user);
     if (!user)
         return report(user.error());
-    const Result<Database> database =
-        databaseOf(*project, options.database.isEmpty() ? user->access.keys().value(0) : options.database);
+    const QString usual = options.user.isEmpty() ? QString() : accessLevels(*project, *user).keys().value(0);
+    const Result<Database> database = databaseOf(*project, options.database.isEmpty() ? usual : options.database);
     if (!database)
         return report(database.error());
     ConnectionWish wish{.database = *database, .readOnly = options.readOnly, .user = options.user};

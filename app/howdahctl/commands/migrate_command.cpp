@@ -56,7 +56,7 @@ int runMigration(const Session &session, const MigrationOrder &order)
             return std::nullopt;
         }
         if (isJson)
-            setJsonResult(migrationResultJson(workflow.inspection().findings, workflow.result(), false));
+            setJsonResult(migrationResultJson(workflow.inspection().findings, workflow.inspection().report, false));
         return report(prepared.forecast.refused.value_or(prepared.plan.blocked.front()));
     };
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
@@ -93,6 +93,11 @@ MigrateCommand::MigrateCommand(CLI::App &app, Arguments &arguments, CommonOption
     migrate->add_option("--jobs", order_.jobs, "Parallel jobs (default: 4)")
         ->check(CLI::Range(1, 64))
         ->needs("--source");
+    arguments.text(migrate, "--owner", order_.owner, "Role that gets the databases and their owners' objects")
+        ->needs("--source");
+    migrate->add_option("--accept", accepted_, "start, cutover: ID of a difference to accept; can be repeated")
+        ->allow_extra_args(false)
+        ->delimiter(',');
     migrate->add_flag("--new-password", hasNewPassword_, "Replace the source's password that the members have")
         ->excludes("--source");
     migrate->add_flag("--replace", order_.replaces, "start: discard the copy, and copy again");
@@ -122,6 +127,7 @@ int MigrateCommand::run()
     order_.action = static_cast<MigrationOrder::Action>(action);
     order_.comparesRows = comparison_ != u"counts";
     std::ranges::transform(databases_, std::back_inserter(order_.databases), QString::fromStdString);
+    std::ranges::transform(accepted_, std::back_inserter(order_.accepted), QString::fromStdString);
     const Result<Secret> password =
         order_.source.isEmpty() && !hasNewPassword_ ? Secret() : passwordOfSource(*session, order_);
     if (!password)

@@ -20,6 +20,7 @@ private:
     QString action_;
     QString comparison_;
     std::vector<std::string> databases_;
+    std::vector<std::string> accepted_;
 };
 
 } // namespace howdah::ctl

@@ -9,7 +9,9 @@
 
 #include "core/project/access/users.h"
 #include "core/project/network_address.h"
+#include "core/project/validation.h"
 #include "core/workflow/users/repair_access_workflow.h"
+#include "core/workflow/users/unmanaged.h"
 #include "core/workflow/users/users_json.h"
 
 #include <algorithm>
@@ -61,6 +63,53 @@ int runRepair(const CommonOptions &common, const QString &subject)
                                }});
 }
 
+Result<> adopt(const Session &session, const std::vector<Unmanaged> &items)
+{
+    Result<Secrets> secrets = session.secrets()->load(session.project().id);
+    if (!secrets)
+        return fail(secrets.error());
+    for (const Unmanaged &item : items)
+        keepOwnerPassword(session.project(), item, *secrets);
+    if (const Result<> stored = session.secrets()->store(session.project().id, *secrets); !stored)
+        return stored;
+    return editProjectFile(session.common().projectFile, [&](Project project) -> Result<Project> {
+        for (const Unmanaged &item : items)
+            addToProject(project, item);
+        for (const Finding &finding : validate(project)) {
+            if (finding.severity == Severity::Problem)
+                return fail(ErrorKind::Usage, finding.text, finding.hint);
+        }
+        return project;
+    });
+}
+
+/// Without a name, it adds all databases.
+int runAdopt(const CommonOptions &common, const QString &name)
+{
+    const Result<Asked> asked = askCluster(common);
+    if (!asked)
+        return report(asked.error());
+    const Project &project = asked->session.project();
+    const AccessReport access = readAccessReport(project, asked->found, asked->session.stop());
+    std::vector<Unmanaged> items = unmanagedIn(project, access);
+    std::erase_if(items,
+                  [&](const Unmanaged &item) { return name.isEmpty() ? item.owner.isEmpty() : item.name != name; });
+    if (items.empty())
+        return access.logins
+                   ? report(refusal("nothing-to-do",
+                                    QStringLiteral("the cluster has no such database or login that the project lacks"),
+                                    QStringLiteral("list them with howdahctl users PROJECT")))
+                   : report(refusal("no-leader", QStringLiteral("the leader did not answer"),
+                                    QStringLiteral("find the cause with howdahctl status")));
+    if (const Result<> adopted = adopt(asked->session, items); !adopted)
+        return report(adopted.error());
+    for (const Unmanaged &item : items)
+        tell(QStringLiteral("Added %1 to the project. Deploy to apply the project to it.").arg(item.name));
+    if (common.json)
+        setJsonResult({{QStringLiteral("done"), true}});
+    return Success;
+}
+
 int runReach(const CommonOptions &common, const QString &login, const QString &database, const QString &addressText)
 {
     const std::optional<QHostAddress> address = parseIpAddress(addressText);
@@ -100,12 +149,9 @@ Result<> requireUnused(const Session &session, const QString &login)
 
 Result<Project> withUser(Project project, const DatabaseUser &user)
 {
-    const auto found = std::ranges::find(project.postgres.users, user.name, &DatabaseUser::name);
-    if (found == project.postgres.users.end())
-        return fail(requireUser(project, user.name).error());
-    found->adopt = user.adopt;
-    found->login = user.login;
-    found->rotating = user.rotating;
+    if (const Result<DatabaseUser> known = requireUser(project, user.name); !known)
+        return fail(known.error());
+    storeRotation(project, user);
     return project;
 }
 
@@ -119,10 +165,19 @@ UserCommands::UserCommands(CLI::App &app, Arguments &arguments, CommonOptions &c
     users->add_flag("--rules", showsRules_, "Show the rules of pg_hba.conf and of the pooler instead");
     arguments.text(users, "--repair", repaired_, "Set again what Howdah has set on this role or database")
         ->excludes("--rules");
+    const CLI::Option *adopts =
+        arguments
+            .text(users, "--adopt", adopted_, "Add this database or login to the project (default: all databases)")
+            ->expected(0, 1)
+            ->excludes("--rules", "--repair");
     users->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(users, common);
     users->footer("To add, change or remove a user, edit postgres.users in the project and deploy.");
-    users->callback([&] { code = repaired_.isEmpty() ? runUsers(common, showsRules_) : runRepair(common, repaired_); });
+    users->callback([&, adopts] {
+        code = adopts->count() > 0   ? runAdopt(common, adopted_)
+               : repaired_.isEmpty() ? runUsers(common, showsRules_)
+                                     : runRepair(common, repaired_);
+    });
 
     CLI::App *reach = app.add_subcommand("reach", "Show on which ports a login can reach a database from an address");
     arguments.commonWithOutput(reach, common);
@@ -154,7 +209,7 @@ Result<QString> prepareUserRotation(Session &session, const DeployOptions &optio
             return editProjectFile(file, [&](const Project &project) { return withUser(project, edited); });
         };
         if (!options.finish) // a colleague's secrets may still have the password that this login had before
-            changes.rotate << secret_name::user(currentLogin(*user));
+            changes.rotate << loginSecret(session.project(), currentLogin(*user));
     }
     if (options.finish)
         return QStringLiteral("User %1 now has only the login %2.").arg(user->name, currentLogin(*user));

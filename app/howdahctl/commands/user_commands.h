@@ -14,6 +14,7 @@ public:
 
 private:
     QString repaired_;
+    QString adopted_;
     bool showsRules_ = false;
     QString login_;
     QString database_;

@@ -3,15 +3,17 @@
 #include "app/howdahctl/output/table_text.h"
 
 #include "core/project/access/users.h"
+#include "core/workflow/users/unmanaged.h"
 
 namespace howdah::ctl {
 
 namespace {
 
-QStringList userRow(const DatabaseUser &user, const QString &login, const AccessReport &report)
+QStringList userRow(const Project &project, const DatabaseUser &user, const QString &login, const AccessReport &report)
 {
+    const QMap<QString, QString> levels = accessLevels(project, user);
     QStringList access;
-    for (const auto &[database, level] : user.access.asKeyValueRange())
+    for (const auto &[database, level] : levels.asKeyValueRange())
         access << QStringLiteral("%1: %2").arg(database, level);
     const std::optional<bool> isEnabled = canLogIn(report, login);
     const char *state = !isEnabled                                    ? "unknown"
@@ -33,9 +35,9 @@ QString usersText(const Project &project, const AccessReport &report)
 {
     std::vector<QStringList> rows{QStringLiteral("USER LOGIN STATE SESSIONS ACCESS NETWORKS").split(u' ')};
     QStringList notes;
-    for (const DatabaseUser &user : project.postgres.users) {
+    for (const DatabaseUser &user : usersAndOwners(project)) {
         for (const QString &login : enabledLogins(user))
-            rows.push_back(userRow(user, login, report));
+            rows.push_back(userRow(project, user, login, report));
         if (const QStringList lines = sessionLines(report, otherLogin(user)); !lines.isEmpty())
             notes << QStringLiteral("Sessions of the old login %1:\n  %2")
                          .arg(otherLogin(user), lines.join(QStringLiteral("\n  ")));
@@ -45,6 +47,8 @@ QString usersText(const Project &project, const AccessReport &report)
                      + (isRepairable(finding)
                             ? QStringLiteral(" To undo it, add --repair %1.").arg(shellQuoted(finding.subject))
                             : QString());
+    for (const Unmanaged &item : unmanagedIn(project, report))
+        notes << unmanagedText(item) + QStringLiteral(" To add it, use --adopt %1.").arg(shellQuoted(item.name));
     notes.prepend(rows.size() > 1 ? tableText(rows)
                                   : QStringLiteral("The project has no users. Add them to postgres.users and deploy."));
     return notes.join(QStringLiteral("\n\n"));

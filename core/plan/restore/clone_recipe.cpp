@@ -69,7 +69,7 @@ QByteArray sourceConfig(const PlanContext &context, const Repository &source)
 Secret ownerPasswordsSql(const PlanContext &context)
 {
     QByteArray sql;
-    for (const QString &owner : databaseOwners(context.project)) {
+    for (const QString &owner : enabledOwners(context.project)) {
         const Secret password = context.inputs.secrets.value(secret_name::databaseOwner(owner));
         sql += createRoleSql(context, owner, password).reveal() + setPasswordSql(context, owner, password).reveal();
     }

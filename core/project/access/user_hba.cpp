@@ -1,7 +1,10 @@
 #include "core/project/access/user_hba.h"
 
+#include "core/project/access/hba_match.h"
 #include "core/project/access/users.h"
 #include "core/project/network_address.h"
+
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -50,7 +53,50 @@ bool isInNetworks(const QString &address, const QStringList &networks)
     });
 }
 
+/// Both logins have the user's memberships.
+bool namesLogin(const Project &project, const QString &column, const QString &login, const QString &user)
+{
+    static const QRegularExpression entries(QStringLiteral(R"((?:"[^"]*"|[^,"])+)"));
+    for (const QRegularExpressionMatch &entry : entries.globalMatch(column)) {
+        const QString text = entry.captured().remove(u'"');
+        if (project.postgres.version >= 16 && text.startsWith(u'/') && login.contains(QRegularExpression(text.mid(1))))
+            return true;
+    }
+    return matchUser(column, login, QStringList{user}) == HbaMatch::Yes;
+}
+
 } // namespace
+
+QStringList withOtherLogins(const Project &project, const QString &rule)
+{
+    QStringList rules{rule};
+    const std::optional<HbaLine> line = parseHbaLine(rule);
+    const auto add = [&](const QString &database, const QString &login) {
+        QStringList columns =
+            QStringList{line->type, database, u'"' + login + u'"', line->address, line->method} + line->options;
+        columns.removeAll(QString());
+        rules << columns.join(u' ') + userRuleMark;
+    };
+    for (const DatabaseUser &user : project.postgres.users) {
+        if (!line || user.authentication == Authentication::Ldap)
+            continue;
+        const QString second = secondLogin(user.name);
+        const bool namesFirst = namesLogin(project, line->user, user.name, user.name);
+        if (namesFirst != namesLogin(project, line->user, second, user.name))
+            add(line->database, namesFirst ? second : user.name);
+        if (namesFirst && line->database.split(u',').contains(u"sameuser"))
+            add(u'"' + user.name + u'"', second);
+    }
+    return rules;
+}
+
+QStringList projectRules(const Project &project)
+{
+    QStringList rules;
+    for (const QString &rule : project.postgres.hba)
+        rules << withOtherLogins(project, rule);
+    return rules;
+}
 
 bool hasOwnRules(const DatabaseUser &user)
 {

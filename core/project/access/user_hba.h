@@ -12,6 +12,11 @@ namespace howdah {
                                     const QStringList &alsoClosed);
 [[nodiscard]] bool isUserRule(const QString &rule);
 
+/// A rule of postgres.hba that applies to only one of a user's logins is followed by one for the other.
+[[nodiscard]] QStringList withOtherLogins(const Project &project, const QString &rule);
+/// postgres.hba, with those rules.
+[[nodiscard]] QStringList projectRules(const Project &project);
+
 /// For PgBouncer's HBA file.
 [[nodiscard]] QStringList poolerUserRules(const Project &project);
 

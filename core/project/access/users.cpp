@@ -1,6 +1,7 @@
 #include "core/project/access/users.h"
 
 #include "core/project/availability/pooler.h"
+#include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
 
 #include <QCoreApplication>
@@ -32,13 +33,39 @@ const DatabaseUser *userOfLogin(const Project &project, const QString &login)
     return found == project.postgres.users.end() ? nullptr : &*found;
 }
 
+std::vector<DatabaseUser> usersAndOwners(const Project &project)
+{
+    std::vector<DatabaseUser> users = project.postgres.users;
+    for (const QString &owner : databaseOwners(project)) {
+        if (findUser(project, owner) == nullptr)
+            users.push_back({owner});
+    }
+    return users;
+}
+
+bool isOwner(const Project &project, const QString &role)
+{
+    return databaseOwners(project).contains(role);
+}
+
+QMap<QString, QString> accessLevels(const Project &project, const DatabaseUser &user)
+{
+    QMap<QString, QString> levels = user.access;
+    for (const Database &database : project.postgres.databases) {
+        if (database.owner == user.name)
+            levels.insert(database.name, access_level::owner);
+    }
+    return levels;
+}
+
 Result<DatabaseUser> requireUser(const Project &project, const QString &name)
 {
-    if (const DatabaseUser *user = findUser(project, name))
-        return *user;
     QStringList known;
-    for (const DatabaseUser &user : project.postgres.users)
+    for (const DatabaseUser &user : usersAndOwners(project)) {
+        if (user.name == name)
+            return user;
         known << user.name;
+    }
     return fail(ErrorKind::Usage, UserWords::tr("the project has no user \"%1\"").arg(name),
                 known.isEmpty() ? UserWords::tr("add the user to postgres.users")
                                 : UserWords::tr("available users: %1").arg(known.join(QStringLiteral(", "))));
@@ -69,12 +96,29 @@ QStringList enabledLogins(const DatabaseUser &user)
     return user.rotating ? QStringList{user.name, secondLogin(user.name)} : QStringList{currentLogin(user)};
 }
 
+QString loginSecret(const Project &project, const QString &login)
+{
+    return isOwner(project, login) ? secret_name::databaseOwner(login) : secret_name::user(login);
+}
+
+QStringList enabledOwners(const Project &project)
+{
+    QStringList owners = databaseOwners(project);
+    owners.removeIf([&](const QString &owner) {
+        const DatabaseUser *user = findUser(project, owner);
+        return user != nullptr && !enabledLogins(*user).contains(owner);
+    });
+    return owners;
+}
+
 QStringList passwordLogins(const Project &project)
 {
+    const QStringList owners = databaseOwners(project);
     QStringList logins;
     for (const DatabaseUser &user : project.postgres.users) {
         for (const QString &login : enabledLogins(user)) {
-            if (user.authentication == Authentication::Password && !(user.adopt && login == user.name))
+            if (user.authentication == Authentication::Password && !(user.adopt && login == user.name)
+                && !owners.contains(login))
                 logins << login;
         }
     }
@@ -93,6 +137,19 @@ Result<> startRotation(DatabaseUser &user)
     if (user.login == UserLogin::First) // the adopted role has lost its own password in the previous rotation
         user.adopt = false;
     return {};
+}
+
+void storeRotation(Project &project, const DatabaseUser &user)
+{
+    std::vector<DatabaseUser> &users = project.postgres.users;
+    auto found = std::ranges::find(users, user.name, &DatabaseUser::name);
+    if (found == users.end())
+        found = users.insert(found, user);
+    found->adopt = user.adopt;
+    found->login = user.login;
+    found->rotating = user.rotating;
+    if (isOwner(project, user.name) && *found == DatabaseUser{user.name})
+        users.erase(found);
 }
 
 QString accessGroup(const QString &database, const QString &level)

@@ -8,7 +8,12 @@ namespace howdah {
 [[nodiscard]] const DatabaseUser *findUser(const Project &project, const QString &name);
 /// The user that has this name, or this second login. Null if there is none.
 [[nodiscard]] const DatabaseUser *userOfLogin(const Project &project, const QString &login);
-/// Error: Usage, with the names that exist.
+/// The users, and then the databases' owners. An owner is among the project's users only while a rotation has given it a second login.
+[[nodiscard]] std::vector<DatabaseUser> usersAndOwners(const Project &project);
+[[nodiscard]] bool isOwner(const Project &project, const QString &role);
+/// By database, including those that it owns.
+[[nodiscard]] QMap<QString, QString> accessLevels(const Project &project, const DatabaseUser &user);
+/// A user or an owner. Error: Usage, with the names that exist.
 [[nodiscard]] Result<DatabaseUser> requireUser(const Project &project, const QString &name);
 /// "postgres" if the database names none.
 [[nodiscard]] QString ownerOf(const Database &database);
@@ -20,11 +25,18 @@ namespace howdah {
 /// The login that a rotation in progress retires, or that the next rotation enables.
 [[nodiscard]] QString otherLogin(const DatabaseUser &user);
 [[nodiscard]] QStringList enabledLogins(const DatabaseUser &user);
-/// The enabled logins of all users whose passwords are among the secrets.
+/// The name of the secret with the password of a user's or an owner's login.
+[[nodiscard]] QString loginSecret(const Project &project, const QString &login);
+/// Without those that a rotation has disabled.
+[[nodiscard]] QStringList enabledOwners(const Project &project);
+/// The enabled logins of all users whose passwords are among the secrets, except the owners themselves.
 [[nodiscard]] QStringList passwordLogins(const Project &project);
 
 /// Enables the other login, and makes it the current one. Changes nothing during a rotation. Error: Usage, for an LDAP user.
 [[nodiscard]] Result<> startRotation(DatabaseUser &user);
+
+/// Sets the state of the user's rotation in the project.
+void storeRotation(Project &project, const DatabaseUser &user);
 
 /// The role that holds the privileges of read-only or read-write access: "howdah_app_ro".
 [[nodiscard]] QString accessGroup(const QString &database, const QString &level);

@@ -99,10 +99,12 @@ QString poolerMethod(const QString &method)
     return method == u"md5" || method == u"password" ? QStringLiteral("md5") : QString();
 }
 
-void addProjectRule(const Project &project, qsizetype index, const IpNetworks &allowed, PoolerAccess &access)
+void addProjectRule(const Project &project, qsizetype index, const QString &text, const IpNetworks &allowed,
+                    PoolerAccess &access)
 {
-    const QString &text = project.postgres.hba[index];
     const auto refuse = [&](const QString &part, const QString &remedy) {
+        if (!access.unenforceable.empty() && access.unenforceable.back().index == index)
+            return;
         access.unenforceable.push_back(
             {index,
              AccessText::tr("PgBouncer cannot enforce the rule \"%1\", because the pooler does not support %2")
@@ -157,8 +159,10 @@ PoolerAccess poolerAccess(const Project &project, const QStringList &hostAddress
     const IpNetworks allowed = distinctNetworks(project.postgres.clientNetworks + hostAddresses
                                                 + QStringList{QStringLiteral("127.0.0.1"), QStringLiteral("::1")});
     access.lines << poolerUserRules(project);
-    for (qsizetype index = 0; index < project.postgres.hba.size(); ++index)
-        addProjectRule(project, index, allowed, access);
+    for (qsizetype index = 0; index < project.postgres.hba.size(); ++index) {
+        for (const QString &rule : withOtherLogins(project, project.postgres.hba[index]))
+            addProjectRule(project, index, rule, allowed, access);
+    }
     const bool mayHaveMd5 = project.postgres.adopted || project.hasAdoptedHost();
     for (const IpNetwork &source : allowed)
         access.lines << QStringLiteral("%1 all all %2 %3")

@@ -21,6 +21,12 @@ bool isReservedRole(const QString &name)
     return reserved.match(name).hasMatch();
 }
 
+bool isOnlyRotation(const DatabaseUser &user)
+{
+    return enabledLogins(user) != QStringList{user.name}
+           && user == DatabaseUser{.name = user.name, .login = user.login, .rotating = user.rotating};
+}
+
 void checkUserName(const Project &project, const DatabaseUser &user, const QString &field, Findings &findings)
 {
     static const QRegularExpression form(QStringLiteral(R"(\A[A-Za-z_][A-Za-z0-9_.@$-]{0,58}\z)"));
@@ -31,7 +37,7 @@ void checkUserName(const Project &project, const DatabaseUser &user, const QStri
     else if (isReservedRole(user.name) || isReservedRole(secondLogin(user.name)))
         findings.problem("user-name", field, Text::tr("the role name \"%1\" is reserved").arg(user.name),
                          Text::tr("Choose another one."));
-    else if (owners.contains(user.name))
+    else if (owners.contains(user.name) && !isOnlyRotation(user))
         findings.problem("user-name", field, Text::tr("%1 is the owner of a database").arg(user.name),
                          Text::tr("Choose another name, and give that user owner access."));
     else if (findUser(project, user.name) != &user)
@@ -173,6 +179,19 @@ void checkOverriddenRules(const Project &project, const DatabaseUser &user, cons
     }
 }
 
+/// Howdah repeats a rule for the user's other login, but cannot see the names in a file.
+void checkIncludedNames(const Project &project, const DatabaseUser &user, const QString &field, Findings &findings)
+{
+    static const QRegularExpression file(QStringLiteral("(^|,)@"));
+    for (const QString &text : project.postgres.hba) {
+        if (parseHbaLine(text).value_or(HbaLine()).user.contains(file))
+            findings.problem("user-hba", field,
+                             Text::tr("the rule \"%1\" may not apply to %2, because it takes its names from a file")
+                                 .arg(text, secondLogin(user.name)),
+                             Text::tr("List the names in the rule."));
+    }
+}
+
 void checkUser(const Project &project, const DatabaseUser &user, const QString &path, Findings &findings)
 {
     checkUserName(project, user, path + QStringLiteral(".name"), findings);
@@ -182,6 +201,8 @@ void checkUser(const Project &project, const DatabaseUser &user, const QString &
     checkUserNetworks(project, user, path, findings);
     if (hasOwnRules(user))
         checkOverriddenRules(project, user, path + QStringLiteral(".networks"), findings);
+    if (enabledLogins(user) != QStringList{user.name})
+        checkIncludedNames(project, user, path + QStringLiteral(".login"), findings);
     if (user.authentication == Authentication::Ldap && enabledLogins(user) != QStringList{user.name})
         findings.problem("user-login", path + QStringLiteral(".authentication"),
                          Text::tr("LDAP user %1 cannot have a second login").arg(user.name),

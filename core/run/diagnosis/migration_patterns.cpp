@@ -47,6 +47,10 @@ constexpr FailurePattern ofMigration[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the copy differs from the source (%1)"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "The source accepts writes again. Start the migration again with "
                                             "--replace, and let nobody write to the copy.")},
+    {"migration-unaccepted", u"^howdah-error migration-unaccepted (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the copy has differences that were not accepted (%1)"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "The source accepts writes. To see and accept them, repeat howdahctl "
+                                            "migrate PROJECT cutover.")},
     {"migration-writers", u"^howdah-error migration-writers (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the source's writers cannot be locked out: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Stop them yourself, and confirm that with --writers-stopped.")},

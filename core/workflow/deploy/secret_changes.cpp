@@ -164,8 +164,8 @@ Result<> finishRotation(const Snapshot &snapshot, SecretStore &store)
 Result<> removeRetiredPasswords(const Snapshot &snapshot, SecretStore &store)
 {
     QStringList retired;
-    for (const DatabaseUser &user : snapshot.project.postgres.users) {
-        const QString name = secret_name::user(otherLogin(user));
+    for (const DatabaseUser &user : usersAndOwners(snapshot.project)) {
+        const QString name = loginSecret(snapshot.project, otherLogin(user));
         if (!user.rotating && (snapshot.inputs.secrets.contains(name) || isUnknown(snapshot.inputs.secrets, name)))
             retired << name << unknownMarker(name);
     }

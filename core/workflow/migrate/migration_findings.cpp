@@ -62,8 +62,9 @@ constexpr MigrationFindingText migrationFindingTexts[] = {
          "Grant it REPLICATION (on RDS, rds_replication) and membership in the owners, or migrate offline.")},
     {"source-setting", true,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "replication needs these settings on the source: %1"),
-     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "Set statement_timeout with ALTER ROLE. The others require a restart of the source.")},
+     QT_TRANSLATE_NOOP(
+         "howdah::MigrationFinding",
+         "Set the timeouts for the migration's user with ALTER ROLE. The others require a restart of the source.")},
     {"target-setting", true,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "replication needs higher limits in the cluster: %1"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Raise them in postgres.parameters, and deploy.")},
@@ -87,27 +88,62 @@ constexpr MigrationFindingText migrationFindingTexts[] = {
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
                        "with * in %1, the source could take the migration for its synchronous standby"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Name the standbys, or migrate offline.")},
-    {"shared-role", false, QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the cluster already has these roles: %1"),
+    {"superuser-object", true,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "They keep their passwords, and get the members and privileges that they have on the source.")},
+                       "in the database %1, objects require a superuser as their owner, but would have none: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "Drop them on the source, and create them again after the cutover.")},
+    {"unfit-owner", true,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "the database %1 cannot belong to %2, which is a superuser, reserved or missing"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "Deploy the project, or choose a role of the source or the cluster with --owner.")},
+    {"fixed-owner", true,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "with another owner of the database %1, %2 and its members would lose their access"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "Keep the owner, or choose a role that has no other database and is not a member of it.")},
+    {"definer-owner", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "in the database %1, SECURITY DEFINER functions will no longer run as a superuser: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "If one must, give it back to postgres after the cutover.")},
+    {"shared-role", false, QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the cluster already has these roles: %1"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "They keep their passwords and attributes. In the migrated "
+                                                   "databases, they get the source's privileges and settings.")},
     {"membership", false,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "memberships in superusers and roles of the server are not copied: %1"),
-     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Grant the privileges that these roles need after the cutover.")},
+                       "memberships that would apply beyond the migrated databases are not copied: %1"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "The comparison lists the access that is lost. Grant it after the cutover.")},
+    {"attribute", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "attributes that apply to the whole cluster are not copied: %1"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "If a role needs one, run ALTER ROLE after the cutover.")},
+    {"server-setting", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the database %1 keeps settings of the source's server: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "To use those of the cluster, run ALTER DATABASE with RESET after the cutover.")},
+    {"new-owner", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the database %1 and its owner's objects get another owner: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "To keep the owner, name it in the project, or with --owner.")},
+    {"server-owner", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "the database %1 belongs to %2, with which no application can log in to the cluster"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Choose another owner with --owner.")},
     {"unselected", false,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the database %1 is not migrated, although it has %2"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "To include it, give it another name, as postgres=NEW-NAME.")},
     {"owner", false,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "the database %1 belongs to %2 on the source, but the project names another owner"),
+                       "the database %1 will belong to %2, but the project names another owner"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
                        "Change the owner in the project, so that its users get access to new tables.")},
     {"left-behind", false,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "the database %1 has objects that are not migrated: %2"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Create them again after the cutover.")},
     {"no-key", false,
-     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "in the database %1, tables without a key are copied during the downtime: %2"),
+     QT_TRANSLATE_NOOP(
+         "howdah::MigrationFinding",
+         "in the database %1, tables without a key, or with forced row security, are copied during the downtime: %2"),
      QT_TRANSLATE_NOOP(
          "howdah::MigrationFinding",
          "Give the large ones a primary key. If one has a foreign key, TRUNCATE CASCADE stops the replication.")},
@@ -173,6 +209,11 @@ std::vector<MigrationFinding> migrationFindings(const QJsonObject &result, const
     return findings;
 }
 
+QString acceptanceHint(const Difference &difference)
+{
+    return WorkflowText::tr("To cut over anyway, accept it (--accept %1).").arg(difference.id);
+}
+
 QJsonObject migrationResultJson(const std::vector<MigrationFinding> &findings, const QJsonObject &result, bool isDone)
 {
     QJsonArray found;
@@ -188,9 +229,12 @@ QJsonObject migrationResultJson(const std::vector<MigrationFinding> &findings, c
         counts.insert(u"database", name);
         compared.append(counts);
     }
-    QJsonObject json{
-        {QStringLiteral("done"), isDone}, {QStringLiteral("findings"), found}, {QStringLiteral("compared"), compared}};
-    for (const QString &key : QStringLiteral("copy_seconds seconds compare_seconds compared_rows").split(u' ')) {
+    QJsonObject json{{QStringLiteral("done"), isDone},
+                     {QStringLiteral("findings"), found},
+                     {QStringLiteral("compared"), compared},
+                     {QStringLiteral("differences"), differencesJson(differencesIn(result.value(u"differences")))}};
+    for (const QString &key :
+         QStringLiteral("copy_seconds seconds compare_seconds compared_rows rejected unlock").split(u' ')) {
         if (result.contains(key))
             json.insert(key, result.value(key));
     }

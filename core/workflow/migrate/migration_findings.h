@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/base/error.h"
+#include "core/workflow/differences.h"
 
 #include <QJsonObject>
 
@@ -19,6 +20,7 @@ struct MigrationFinding {
 [[nodiscard]] QJsonObject migrationResultIn(const QByteArray &output);
 /// `member` is named in the findings that are about one host.
 [[nodiscard]] std::vector<MigrationFinding> migrationFindings(const QJsonObject &result, const QString &member);
+[[nodiscard]] QString acceptanceHint(const Difference &difference);
 /// For `howdahctl migrate -o json`.
 [[nodiscard]] QJsonObject migrationResultJson(const std::vector<MigrationFinding> &findings, const QJsonObject &result,
                                               bool isDone);

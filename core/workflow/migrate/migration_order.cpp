@@ -2,6 +2,7 @@
 
 #include "core/base/home_path.h"
 #include "core/base/whole_file.h"
+#include "core/project/access/users.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QCryptographicHash>
@@ -107,6 +108,11 @@ Result<QJsonObject> migrationRequest(const Project &project, const MigrationOrde
     for (const auto &[key, value] : options->asKeyValueRange())
         words << QStringLiteral("%1='%2'").arg(
             key, QString(value).replace(u'\\', QStringLiteral("\\\\")).replace(u'\'', QStringLiteral("\\'")));
+    QJsonObject owners;
+    for (const Database &known : project.postgres.databases) {
+        if (ownerOf(known) != u"postgres")
+            owners.insert(known.name, known.owner);
+    }
     const QByteArray id = QCryptographicHash::hash(project.id.toUtf8(), QCryptographicHash::Sha256).toHex().left(8);
     return QJsonObject{{QStringLiteral("source"),
                         QString(host + u':' + options->value(QStringLiteral("port"), QStringLiteral("5432")))},
@@ -114,6 +120,8 @@ Result<QJsonObject> migrationRequest(const Project &project, const MigrationOrde
                        {QStringLiteral("ca"), QString::fromLatin1(*authority)},
                        {QStringLiteral("default_database"), database},
                        {QStringLiteral("databases"), *databases},
+                       {QStringLiteral("owner"), order.owner},
+                       {QStringLiteral("owners"), owners},
                        {QStringLiteral("online"), order.isOnline},
                        {QStringLiteral("jobs"), order.jobs},
                        {QStringLiteral("prefix"), QStringLiteral("howdah_%1").arg(QString::fromLatin1(id))}};

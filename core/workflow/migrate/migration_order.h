@@ -25,6 +25,8 @@ struct MigrationOrder {
     bool comparesRows = true;
     bool writersStopped = false;
     bool withoutSource = false; ///< the source is gone, so nothing is removed from it
+    QString owner{};            ///< of the databases in the cluster; "" = the project's, or else the source's
+    QStringList accepted{};     ///< the IDs of differences
 };
 
 /// The request that core/programs/howdah/migrate/order.py reads, without its id and password. Reads the file of sslrootcert. Errors: Usage, Io.

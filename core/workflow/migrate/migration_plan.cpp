@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/cluster_status.h"
 #include "core/plan/context.h"
+#include "core/project/access/users.h"
 #include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/upgrade/upgrade_cluster.h"
@@ -162,6 +163,9 @@ Command MigrationCourse::program(const char *module, const char *mode) const
                              {QStringLiteral("compare_rows"), order.comparesRows},
                              {QStringLiteral("writers_stopped"), order.writersStopped},
                              {QStringLiteral("without_source"), order.withoutSource},
+                             {QStringLiteral("accepted"), QJsonArray::fromStringList(order.accepted)},
+                             {QStringLiteral("private"), project.postgres.privateDatabases},
+                             {QStringLiteral("access_file"), accessStateFile(project.cluster)},
                              {QStringLiteral("port"), project.postgres.port},
                              {QStringLiteral("copy"), QString()},
                              {QStringLiteral("bin"), project.packages.repository.binDir},
@@ -184,6 +188,11 @@ Plan planMigration(const MigrationCourse &course)
     for (const MigrationFinding &finding : course.inspection.findings) {
         if (finding.blocks)
             plan.blocked.push_back(finding.error);
+    }
+    for (const Difference &difference : differencesIn(course.inspection.report.value(u"differences"))) {
+        if (difference.blocks())
+            plan.blocked.push_back(refusal("migration-unaccepted", differenceText(difference).chopped(1),
+                                           differenceHint(difference) + u' ' + acceptanceHint(difference)));
     }
     planMigrationRequest(course, plan);
     const MigrationOrder::Action action = course.order.action;

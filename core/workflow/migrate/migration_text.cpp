@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/line_splitter.h"
+#include "core/project/access/users.h"
 #include "core/project/connection_string.h"
 #include "core/workflow/workflow_text.h"
 
@@ -33,6 +34,32 @@ QStringList migrationWarnings(const MigrationCourse &course)
     return warnings;
 }
 
+QString differenceLine(const Difference &difference, bool isBeforeCutover)
+{
+    const QString text = differenceText(difference);
+    if (difference.isAccepted)
+        return WorkflowText::tr("Accepted: %1").arg(text);
+    const bool needsAcceptance = isBeforeCutover && !difference.id.isEmpty();
+    return QStringList{difference.isEarlier ? WorkflowText::tr("The last cutover has found: %1").arg(text) : text,
+                       differenceHint(difference), needsAcceptance ? acceptanceHint(difference) : QString()}
+        .join(u' ')
+        .trimmed();
+}
+
+QStringList differenceLines(const QJsonObject &result, bool isBeforeCutover)
+{
+    const std::vector<Difference> differences = differencesIn(result.value(u"differences"));
+    QStringList lines;
+    for (const Difference &difference : differences)
+        lines << differenceLine(difference, isBeforeCutover);
+    if (std::ranges::any_of(differences, [](const Difference &one) {
+            return one.blocks() && (one.kind == u"wider" || one.kind == u"gained" || one.kind == u"outside");
+        }))
+        lines << WorkflowText::tr(
+            "The copy and the copied logins stay closed until this access is removed or accepted.");
+    return lines;
+}
+
 void forecastCopy(const MigrationCourse &course, OperationForecast &forecast)
 {
     const QJsonObject request = course.request();
@@ -42,7 +69,8 @@ void forecastCopy(const MigrationCourse &course, OperationForecast &forecast)
                                        "not change its schema until then.")
                           .arg(request.value(u"prefix").toString()));
     else
-        forecast.effects << WorkflowText::tr("The source is only read. Its schema changes wait while pg_dump runs.");
+        forecast.effects << WorkflowText::tr("The source is only read. Its schema changes wait while pg_dump runs. Its "
+                                             "applications stop in the cutover, which copies again.");
     forecast.effects << WorkflowText::tr("The source's roles are created in the cluster. Until the cutover, each copy "
                                          "has the name of its database followed by _migration.")
                      << WorkflowText::tr("The copy runs on %1, and continues if you close Howdah.").arg(course.leader);
@@ -63,6 +91,7 @@ void forecastCutover(const MigrationCourse &course, OperationForecast &forecast)
     forecast.downtime = WorkflowText::tr("Until the applications connect to this cluster");
     if (preview.isEmpty())
         return;
+    forecast.warn(differenceLines(preview, true));
     forecast.downtime =
         (course.request().value(u"online").toBool()
              ? WorkflowText::tr("A few seconds, about %1 for what is not replicated, and about %2 for the comparison")
@@ -84,14 +113,13 @@ QStringList comparisonLines(const QJsonObject &result)
     const bool comparedRows = result.value(u"compared_rows").toBool();
     lines << (comparedRows
                   ? WorkflowText::tr(
-                      "The contents of all these rows and large objects, and the values of the sequences, are equal.")
+                      "The contents of these rows and large objects, and the values of the sequences, were compared.")
                   : WorkflowText::tr(
                       "Only the numbers of rows and large objects, and the values of the sequences, were compared."))
-          << WorkflowText::tr(
-                 "Materialized views were refreshed, and tables of extensions were copied; neither was compared.");
+          << WorkflowText::tr("The access and settings of each login were compared. The rows of extensions were not.");
     if (comparedRows && result.value(u"source_version").toInt() < 12)
         lines << WorkflowText::tr("Floats inside arrays and other types were compared to 15 digits, or 6 for real.");
-    return lines;
+    return lines + differenceLines(result, false);
 }
 
 QStringList unlockLines(const QJsonObject &result)
@@ -103,18 +131,32 @@ QStringList unlockLines(const QJsonObject &result)
     return lines;
 }
 
+/// `found` has the database's owner, and a login that can use it. A cutover of an earlier release has neither.
+QStringList connectionLines(const Project &project, const QString &name, const QJsonObject &found)
+{
+    const auto known = std::ranges::find(project.postgres.databases, name, &Database::name);
+    const bool isKnown = known != project.postgres.databases.end();
+    const QString login = found.isEmpty() && isKnown ? ownerOf(*known) : printable(found.value(u"login").toString());
+    const DatabaseUser *user = userOfLogin(project, login);
+    const ConnectionWish wish{.database = {name, login.isEmpty() ? QStringLiteral("USER") : login, {}},
+                              .pooled = true,
+                              .user = user != nullptr ? user->name : QString()};
+    QStringList lines{QStringLiteral("  ") + connectionString(project, ConnectionForm::Uri, wish)};
+    if (login.isEmpty())
+        lines << WorkflowText::tr("No login can use %1 yet. Add a user, and grant it access.").arg(name);
+    else if (!found.value(u"has_password").toBool(true) && user == nullptr)
+        lines << WorkflowText::tr("%1 has no password yet. Set one on the leader, with \\password in psql.").arg(login);
+    if (!isKnown)
+        lines << WorkflowText::tr("Add %1 to the project with howdahctl users PROJECT --adopt.").arg(name);
+    return lines;
+}
+
 QStringList cutoverLines(const MigrationCourse &course, const QJsonObject &result)
 {
-    const Project &project = course.snapshot.project;
     QStringList lines = comparisonLines(result) << WorkflowText::tr("Connect the applications to:");
-    for (const QJsonValue name : course.request().value(u"databases").toObject()) {
-        const auto known = std::ranges::find(project.postgres.databases, name.toString(), &Database::name);
-        Database database = known == project.postgres.databases.end() ? Database() : *known;
-        database.name = name.toString();
-        database.owner = known == project.postgres.databases.end() ? QStringLiteral("USER") : database.owner;
-        lines << QStringLiteral("  ")
-                     + connectionString(project, ConnectionForm::Uri, {.database = database, .pooled = true});
-    }
+    for (const QJsonValue name : course.request().value(u"databases").toObject())
+        lines << connectionLines(course.snapshot.project, name.toString(),
+                                 result.value(u"logins").toObject().value(name.toString()).toObject());
     lines << WorkflowText::tr("Roles that the cluster had before keep the cluster's passwords. Take a backup now.");
     for (const QString &name : result.value(u"kept").toVariant().toStringList())
         lines << WorkflowText::tr("The database that had the name before is kept as %1.").arg(name);
@@ -175,7 +217,8 @@ Outcome migrationOutcome(const MigrationCourse &course, const QJsonObject &resul
     if (course.order.action == Trial)
         return {std::nullopt, WorkflowText::tr("nothing blocks the migration from %1").arg(source)};
     if (course.order.action == Start)
-        return {std::nullopt, WorkflowText::tr("copied %1 from %2").arg(migratedNames(course), source), details};
+        return {std::nullopt, WorkflowText::tr("copied %1 from %2").arg(migratedNames(course), source),
+                details + differenceLines(result, true)};
     if (!result.contains(u"compared"))
         return {std::nullopt, WorkflowText::tr("the migration from %1 has ended").arg(source), unlockLines(result)};
     return {std::nullopt,

@@ -45,7 +45,10 @@ Result<> MigrationWorkflow::chooseRequest(const Snapshot &snapshot)
         const QJsonObject begun = course.request();
         if (order_.databases.isEmpty())
             request->insert(u"databases", begun.value(u"databases"));
-        for (const QString &key : QStringLiteral("conninfo default_database online databases").split(u' ')) {
+        if (order_.owner.isEmpty())
+            request->insert(u"owner", begun.value(u"owner"));
+        request->insert(u"owners", begun.value(u"owners"));
+        for (const QString &key : QStringLiteral("conninfo default_database online databases owner").split(u' ')) {
             if (request->value(key) != begun.value(key))
                 return fail(refusalDuringMigration(snapshot.facts).value_or(Error()));
         }
@@ -75,8 +78,10 @@ Result<> MigrationWorkflow::inspect(const Snapshot &snapshot, const QString &mem
         inspection_.findings.push_back(finding);
     if (member == course.leader)
         inspection_.report = result;
-    if (member == course.leader && !inspection_.request.isEmpty())
+    if (member == course.leader && !inspection_.request.isEmpty()) {
         inspection_.request.insert(u"databases", result.value(u"databases"));
+        inspection_.request.insert(u"owners", result.value(u"owners"));
+    }
     return {};
 }
 
@@ -121,8 +126,9 @@ OperationForecast MigrationWorkflow::forecast(const Snapshot &snapshot, const Pl
         QStringList all;
         for (const Error &blocker : plan.blocked)
             all << blocker.what + QStringLiteral(". ") + blocker.hint;
-        forecast.refused = refusal("migration-blocked",
-                                   WorkflowText::tr("the migration has %1 blockers").arg(all.size()), all.join(u'\n'));
+        forecast.refused =
+            refusal(plan.blocked.front().code == u"migration-unaccepted" ? "migration-unaccepted" : "migration-blocked",
+                    WorkflowText::tr("the migration has %1 blockers").arg(all.size()), all.join(u'\n'));
     }
     return forecast;
 }

@@ -103,6 +103,9 @@ Result<> addMemberAnswer(AccessReport &report, const QString &host, const QByteA
                                    row[u"count"].toInt(), printableList(row[u"examples"])});
     if (!answer->contains(u"logins"))
         return {};
+    const QJsonObject owners = answer->value(u"databases").toObject();
+    for (auto it = owners.begin(); it != owners.end(); ++it)
+        report.owners.insert(printable(it.key()), printable(it->toString()));
     const QJsonObject logins = answer->value(u"logins").toObject();
     report.logins.emplace();
     for (auto it = logins.begin(); it != logins.end(); ++it) {
@@ -162,6 +165,13 @@ QString findingText(const AccessFinding &finding)
          WorkflowText::tr("Role %1 was changed outside Howdah: %2. Deployments leave it so.")},
         {QStringLiteral("other-membership"),
          WorkflowText::tr("Role %1 also has the privileges of %2, which Howdah did not grant.")},
+        {QStringLiteral("role-attributes"), WorkflowText::tr("Login %1 has attributes beyond its access levels: %2.")},
+        {QStringLiteral("excess-access"), WorkflowText::tr("Login %1 can do more than the project declares: %2.")},
+        {QStringLiteral("hidden-rows"),
+         WorkflowText::tr("Login %1 can read rows that the table in parentheses hides from it: %2. Revoke SELECT on "
+                          "these, or give them the same policies.")},
+        {QStringLiteral("unequal-logins"),
+         WorkflowText::tr("Login %1 differs from its user in %2. Run ALTER ROLE for both logins.")},
         {QStringLiteral("database-public"),
          WorkflowText::tr("Every role can connect to database %1, because CONNECT was granted to %2.")},
         {QStringLiteral("missing-privileges"),
@@ -172,7 +182,7 @@ QString findingText(const AccessFinding &finding)
          WorkflowText::tr("In database %1, read-only users can write to %2, because PUBLIC can.")},
         {QStringLiteral("security-definer"),
          WorkflowText::tr("In database %1, users can call functions that run with their owner's privileges: %2.")}};
-    QString names = finding.examples.join(QStringLiteral(", "));
+    QString names = finding.examples.join(finding.kind == u"excess-access" ? u"; " : u", ");
     if (finding.count > finding.examples.size())
         names = WorkflowText::tr("%1 and %2 more").arg(names, QString::number(finding.count - finding.examples.size()));
     return patterns.value(finding.kind, WorkflowText::tr("Could not check %1: %2")).arg(finding.subject, names);

@@ -35,6 +35,7 @@ struct AccessReport {
     std::vector<LoginUse> sessions{};
     std::vector<AccessFinding> findings{};
     std::optional<QMap<QString, LoginState>> logins{}; ///< absent if the leader did not answer
+    QMap<QString, QString> owners{};                   ///< of all databases
     QStringList rules{};                               ///< of pg_hba.conf, as Patroni has them
     QStringList poolerRules{};
     QMap<QString, Error> failures{}; ///< by host; its sessions are missing

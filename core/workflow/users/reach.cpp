@@ -167,11 +167,15 @@ AccessReport expectedAccess(const Project &project, const ClusterFacts &facts)
         }
         report.logins->insert(login, state);
     };
-    for (const Database &owned : project.postgres.databases)
-        add(ownerOf(owned), [&](const Database &database) { return database.owner == owned.owner; });
+    for (const Database &owned : project.postgres.databases) {
+        if (findUser(project, owned.owner) == nullptr)
+            add(ownerOf(owned), [&](const Database &database) { return database.owner == owned.owner; });
+    }
     for (const DatabaseUser &user : project.postgres.users) {
         for (const QString &login : enabledLogins(user))
-            add(login, [&](const Database &database) { return user.access.contains(database.name); });
+            add(login, [&](const Database &database) {
+                return user.access.contains(database.name) || database.owner == user.name;
+            });
     }
     return report;
 }

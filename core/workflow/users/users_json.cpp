@@ -1,6 +1,7 @@
 #include "core/workflow/users/users_json.h"
 
 #include "core/project/access/users.h"
+#include "core/workflow/users/unmanaged.h"
 
 #include <QJsonArray>
 
@@ -42,7 +43,13 @@ QJsonObject usersJson(const Project &project, const AccessReport &report)
                                     {QStringLiteral("count"), finding.count},
                                     {QStringLiteral("examples"), QJsonArray::fromStringList(finding.examples)},
                                     {QStringLiteral("repairable"), isRepairable(finding)}});
+    QJsonArray unmanaged;
+    for (const Unmanaged &item : unmanagedIn(project, report))
+        unmanaged.append(
+            QJsonObject{{QStringLiteral("kind"), QLatin1String(item.owner.isEmpty() ? "login" : "database")},
+                        {QStringLiteral("name"), item.name}});
     return {{QStringLiteral("logins"), logins},
+            {QStringLiteral("unmanaged"), unmanaged},
             {QStringLiteral("findings"), findings},
             {QStringLiteral("rules"), QJsonArray::fromStringList(report.rules)},
             {QStringLiteral("pooler_rules"), QJsonArray::fromStringList(report.poolerRules)}};

@@ -6,7 +6,7 @@ import pytest
 
 from conftest import CORE
 
-READER = {"login": "on", "member:app_ro": "on"}
+READER = {"login": "on", "member:app_ro": "on", "access:app": "read-only"}
 DATABASES = {"app": {"private": "app", "read-only": "app", "group:read-only": "app_ro"}}
 SCRAM = "SCRAM-SHA-256$4096:%s$" + "A" * 43 + "=:" + "A" * 43 + "="
 
@@ -54,7 +54,7 @@ def test_a_revoked_grant_is_reported_and_not_repeated(server):
 def test_only_what_was_set_is_undone(server):
     server.sql("CREATE ROLE old LOGIN PASSWORD 'x' CONNECTION LIMIT 5 IN ROLE app; ALTER ROLE old SET search_path = \"$user\", a")
     before = server.sql("SELECT rolpassword FROM pg_authid WHERE rolname = 'old'")
-    apply(server, {"old": {"adopt": "on", "limit": "9", "member:app": "on", "member:app_ro": "on", "role:app": "app",
+    apply(server, {"old": {"adopt": "on", "limit": "9", "member:app": "on", "member:app_ro": "on", "role:app": "app", "access:app": "owner",
                            "set:search_path": "b, c", "set:work_mem": "5MB", "set:application_name": "it's \\ ä"}})
     assert findings(server) == {}
     server.sql("ALTER ROLE old SET work_mem = '7MB'")
@@ -81,7 +81,7 @@ def test_a_password_that_the_user_has_changed_stays(server):
 
 
 def test_a_recreated_database_is_set_up_again_and_a_missing_one_is_left_for_later(server):
-    owner = {"login": "on", "member:app": "on", "role:app": "app"}
+    owner = {"login": "on", "member:app": "on", "role:app": "app", "access:app": "owner"}
     apply(server, {"bi": READER, "flyway": owner})
     server.sql("DROP DATABASE app")
     apply(server, {"bi": READER, "flyway": owner})
@@ -122,7 +122,8 @@ def test_ways_around_read_only_access_are_reported(server):
     server.sql("CREATE TABLE foreign_one (); GRANT INSERT ON foreign_one TO PUBLIC; GRANT pg_monitor TO bi;"
                "CREATE FUNCTION wipe() RETURNS int SECURITY DEFINER RETURN 1", "app")
     assert findings(server) == {"missing-privileges": ["public.foreign_one"], "other-owner": ["postgres"], "public-write": ["public.foreign_one"],
-                                "security-definer": ["public.wipe()"], "other-membership": ["pg_monitor"]}
+                                "security-definer": ["public.wipe()"], "other-membership": ["pg_monitor"],
+                                "excess-access": ["app: INSERT ON TABLE public.foreign_one"]}
 
 
 def test_the_record_of_release_5e7c190b_removes_what_it_has_granted(server):
@@ -134,3 +135,46 @@ def test_the_record_of_release_5e7c190b_removes_what_it_has_granted(server):
     apply(server, {}, {"app": {}})
     assert server.sql("""SELECT rolcanlogin, rolconfig, pg_has_role('bi', 'howdah_app_ro', 'MEMBER'), has_database_privilege('public', 'app', 'CONNECT')
         FROM pg_roles WHERE rolname = 'bi'""") == "f||f|t"
+
+
+def test_direct_privileges_and_attributes_are_reported(server):
+    server.sql("SET ROLE app; CREATE TABLE orders (id int)", "app")
+    apply(server, {"bi": READER})
+    server.sql("GRANT DELETE, UPDATE (id) ON orders TO bi", "app")
+    server.sql("CREATE TABLE elsewhere (); GRANT SELECT ON elsewhere TO PUBLIC; ALTER ROLE bi BYPASSRLS")
+    assert findings(server) == {"excess-access": ["app: UPDATE, DELETE ON TABLE public.orders", "postgres: SELECT ON TABLE public.elsewhere"],
+                                "role-attributes": ["BYPASSRLS"]}
+    server.sql("ALTER ROLE bi SUPERUSER NOBYPASSRLS")
+    assert findings(server) == {"role-attributes": ["SUPERUSER"]}
+
+
+def test_partitions_and_views_that_bypass_row_security_are_reported(server):
+    apply(server, {"bi": READER})
+    server.sql("""SET ROLE app; CREATE TABLE events (tenant text) PARTITION BY LIST (tenant); CREATE TABLE part PARTITION OF events DEFAULT;
+        ALTER TABLE events ENABLE ROW LEVEL SECURITY; CREATE POLICY own ON events USING (tenant = current_user);
+        CREATE VIEW every AS TABLE events; CREATE VIEW own WITH (security_invoker) AS TABLE events; CREATE MATERIALIZED VIEW kept AS TABLE events""", "app")
+    assert sorted(findings(server)["hidden-rows"]) == [f"app: public.{name} (public.events)" for name in ("every", "kept", "part")]
+
+
+def test_each_login_of_a_rotation_inherits_what_was_set_by_hand(server):
+    second = {"login": "on", "second-login": "bi", "member:bi": "on", "set:role": "bi"}
+    properties = """SELECT rolconnlimit, rolvaliduntil, rolreplication, ARRAY(SELECT setdatabase || entry FROM pg_db_role_setting, unnest(setconfig) AS entry
+        WHERE setrole = r.oid AND entry <> 'role=bi' ORDER BY 1) FROM pg_roles r WHERE rolname = '%s'"""
+    apply(server, {"bi": READER})
+    server.sql("ALTER ROLE bi CONNECTION LIMIT 3 VALID UNTIL '2099-01-01'; ALTER ROLE bi SET search_path = a, b; ALTER ROLE bi IN DATABASE app SET work_mem = '5MB'")
+    apply(server, {"bi": READER, "bi_alt": second})
+    assert server.sql(properties % "bi_alt") == server.sql(properties % "bi") and findings(server) == {}
+    apply(server, {"bi": dict(READER, login="off"), "bi_alt": second})
+    server.sql("ALTER ROLE bi_alt RESET search_path; ALTER ROLE bi_alt SET timezone = 'Asia/Tokyo'")
+    assert findings(server) == {"unequal-logins": ["search_path", "timezone"]}
+    apply(server, {"bi": READER, "bi_alt": second})
+    assert "Tokyo" in server.sql(properties % "bi") == server.sql(properties % "bi_alt") and findings(server) == {}
+
+
+def test_an_owner_can_log_in_again_when_it_is_no_longer_a_user(server):
+    second = {"login": "on", "second-login": "app", "member:app": "on", "set:role": "app"}
+    apply(server, {"app": {"login": "off", "owner": "on"}, "app_alt": second})
+    assert findings(server) == {} and server.sql("SELECT rolcanlogin, rolpassword FROM pg_authid WHERE rolname = 'app'") == "t|"
+    for _ in range(2):
+        apply(server, {})
+        assert server.sql("SELECT rolname FROM pg_roles WHERE rolcanlogin AND rolname ~ '^app'") == "app"

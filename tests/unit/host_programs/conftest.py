@@ -12,6 +12,7 @@ import time
 
 import pytest
 
+pytest.register_assert_rewrite("migration_tools")
 CORE = pathlib.Path(__file__).parents[3] / "core"
 sys.path.insert(0, str(CORE / "programs"))
 BIN = os.environ.get("HOWDAH_BIN") or max(glob.glob("/usr/lib/postgresql/*/bin/pg_upgrade")).rpartition("/")[0]
@@ -129,10 +130,10 @@ def template():
 
 @pytest.fixture
 def start_member(template):
-    """The programs continue as postgres, which may be unable to read the checkout, so they are copied."""
+    """The programs continue as postgres, which may be unable to read the checkout, so they are copied. HOWDAH_PROGRAMS names those of another release."""
     members = []
     with temporary_directory() as directory:
-        shutil.copytree(CORE / "programs/howdah", directory + "/howdah")
+        shutil.copytree(os.environ.get("HOWDAH_PROGRAMS") or CORE / "programs/howdah", directory + "/howdah")
 
         def start(settings=""):
             members.append(Member(pathlib.Path(directory, str(len(members))), template, settings))
@@ -153,3 +154,18 @@ def member(start_member):
 def odd_settings():
     return "".join(f"ALTER ROLE postgres SET {setting};"
                    for setting in ("statement_timeout = 1", "default_transaction_read_only = on", "role = pg_monitor", "temp_file_limit = 0"))
+
+
+@pytest.fixture
+def empty_migration(member, template):
+    from migration_tools import Migration, Source
+
+    source = Source(member.home.with_name("source"), template)
+    yield Migration(source, member)
+    source.stop("immediate")
+
+
+@pytest.fixture
+def migration(empty_migration):
+    empty_migration.source.create_shop()
+    return empty_migration

@@ -1,37 +1,14 @@
-"""Migrations between two temporary servers. HOWDAH_SOURCE_BIN names the programs of an older source."""
+"""Migrations between two temporary servers."""
 
-import json
 import os
 import signal
 import subprocess
-import sys
 import time
 
 import pytest
 
-from conftest import BIN, ENVIRONMENT, Member, call
+from conftest import BIN, call
 
-SOURCE_BIN = os.environ.get("HOWDAH_SOURCE_BIN", BIN)
-SCHEMA = """
-CREATE TABLE orders (id serial PRIMARY KEY, note text, price float8, prices float4[], at timestamptz DEFAULT now());
-INSERT INTO orders (note, price, prices) SELECT 'größe ' || n, 0.1::float8 * n + 0.2, ARRAY[0.1 * n] FROM generate_series(1, 1000) n;
-CREATE TABLE events (day int, kind text, PRIMARY KEY (day)) PARTITION BY RANGE (day);
-CREATE TABLE early PARTITION OF events FOR VALUES FROM (0) TO (50);
-CREATE TABLE late PARTITION OF events DEFAULT;
-INSERT INTO events SELECT n, 'a' FROM generate_series(1, 100) n;
-CREATE TABLE "no key's ü" (document json, "order" int REFERENCES orders);
-INSERT INTO "no key's ü" VALUES ('{}', 1), ('{}', 1);
-CREATE TABLE whole (document json);
-ALTER TABLE whole REPLICA IDENTITY FULL;
-INSERT INTO whole VALUES ('1');
-CREATE UNLOGGED TABLE cache (n int PRIMARY KEY);
-INSERT INTO cache VALUES (1);
-CREATE MATERIALIZED VIEW totals AS SELECT count(*) FROM orders;
-SELECT lo_from_bytea(4242, 'first');
-GRANT SELECT ON LARGE OBJECT 4242 TO readers;
-GRANT SELECT ON orders TO readers;
-GRANT ALL ON orders, orders_id_seq TO web;
-"""
 CHANGES = """
 INSERT INTO orders (note) VALUES ('later'); UPDATE events SET kind = 'b' WHERE day % 2 = 0; DELETE FROM orders WHERE id = 7;
 UPDATE "no key's ü" SET "order" = 2; UPDATE whole SET document = '2'; INSERT INTO cache VALUES (2);
@@ -39,86 +16,11 @@ SELECT lo_put(4242, 0, 'other'), lo_from_bytea(4343, 'second'); REFRESH MATERIAL
 """
 
 
-class Source(Member):
-    def __init__(self, home):
-        call(SOURCE_BIN + "/initdb", "-U", "postgres", "-A", "trust", "--no-sync", home.with_name("old"))
-        super().__init__(home, home.with_name("old"), "password_encryption = 'scram-sha-256'")
-        (self.data / "pg_hba.conf").write_text("local all mover scram-sha-256\nlocal all all trust\n")
-        self.sql(r"""SELECT pg_reload_conf(); CREATE ROLE owner; CREATE ROLE readers; CREATE ROLE web LOGIN PASSWORD 'web' IN ROLE readers;
-            CREATE ROLE mover LOGIN REPLICATION PASSWORD 'a:b\c' IN ROLE owner, pg_signal_backend; CREATE DATABASE shop OWNER owner;
-            ALTER ROLE web SET search_path = public, other; ALTER DATABASE shop SET work_mem = '5MB'""")
-        self.sql("SET ROLE owner;" + SCHEMA, "shop")
-
-    def call(self, *argv, **options):
-        return call(*argv, PGHOST=str(self.home), PGOPTIONS="-c default_transaction_read_only=off", **options)
-
-    def start(self):
-        call(SOURCE_BIN + "/pg_ctl", "-D", self.data, "-l", self.home / "log", "-w", "start")
-
-    def additions(self):
-        return self.sql("SELECT (SELECT count(*) FROM pg_replication_slots) + (SELECT count(*) FROM pg_publication)", "shop")
-
-    def admits_writers(self):
-        return self.sql("SELECT has_database_privilege('web', 'shop', 'CONNECT') AND NOT EXISTS "
-                        "(SELECT FROM pg_db_role_setting WHERE setconfig::text ~ 'read_only')") == "t"
-
-
-class Migration:
-    PROGRAMS = dict(check="prepare", trial="prepare", install="prepare", uninstall="prepare",
-                    copy="transfer", discard="transfer", abort="transfer", preview="cutover", cutover="cutover")
-
-    def __init__(self, source, target):
-        self.source, self.target = source, target
-
-    def start(self, mode, **order):
-        home = self.target.home
-        order = dict(mode=mode, directory=f"{home}/migration", copy="", bin=BIN, port=5432, live_socket=str(home), patroni_config=f"{home}/patroni.yml") | order
-        return subprocess.Popen([sys.executable, "-Bu", "-m", "howdah", "migrate." + self.PROGRAMS[mode], json.dumps(order)], cwd="/", text=True, start_new_session=True,
-                                stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, env=dict(ENVIRONMENT, PYTHONPATH=str(home.parent)))
-
-    def run(self, mode, request=None, fails="", **order):
-        process = self.start(mode, **order)
-        password = request.pop("password") if request else ""
-        output = process.communicate(f"{json.dumps(request)}\n{password}" if password else "", 240)[0]
-        marked = dict(line.split(" ", 1) for line in output.splitlines() if line.startswith("howdah-"))
-        assert (marked.get("howdah-error", "").split(" ")[0], process.returncode != 0) == (fails, bool(fails)), output
-        return marked["howdah-error"] if fails else json.loads(marked.get("howdah-migration", "{}"))
-
-    def request(self, online, user="mover", **more):
-        return dict(id="1", source="old", conninfo=f"host={self.source.home} user={user}", password=r"a:b\c", ca="", online=online, jobs=2,
-                    prefix="howdah_test", databases={"shop": "shop"}, default_database="") | more
-
-    def findings(self, mode, online, **more):
-        return {finding["kind"]: finding["examples"] for finding in self.run(mode, self.request(online, **more))["findings"]}
-
-    def copy(self, online, **more):
-        self.run("install", self.request(online, **more))
-        self.run("copy")
-
-    def assert_equal(self):
-        def content(server):
-            lines = call("pg_dump", "--no-publications", "-U", "postgres", "-h", server.home, "-n", "public", "-b", "--extra-float-digits=0", "shop").splitlines()
-            return sorted(line for line in lines if line and not line.startswith(("--", "\\restrict", "\\unrestrict", "SET ")) and "SCHEMA public" not in line)
-        assert content(self.source) == content(self.target)
-        assert self.target.sql("SELECT count(*) FROM pg_subscription") == self.source.additions() == "0"
-
-    def assert_undone(self):
-        assert self.source.admits_writers()
-        assert self.target.sql("SELECT count(*) FROM pg_database WHERE datname = 'shop'") == "0"
-
-
-@pytest.fixture
-def migration(member):
-    source = Source(member.home.with_name("source"))
-    yield Migration(source, member)
-    source.stop("immediate")
-
-
 @pytest.mark.parametrize("online", [False, True])
 def test_the_copy_equals_the_source_with_its_later_changes(migration, online):
     source, target = migration.source, migration.target
     target.sql("CREATE DATABASE shop")
-    assert set(migration.findings("check", online)) == {"password"} | ({"no-key", "wal-limit"} if online else set())
+    assert set(migration.findings("check", online)) == {"password", "membership"} | ({"no-key", "wal-limit"} if online else set())
     assert not migration.findings("trial", online)
     migration.copy(online)
     source.sql("SET ROLE owner;" + CHANGES, "shop")
@@ -149,7 +51,7 @@ def test_the_check_names_each_blocker_and_changes_nothing(migration):
     found = migration.findings("check", True)
     assert found["unreadable"] == ["public.hidden", "large object 1"]
     assert (found["occupied"], found["privilege"], found["source-setting"]) == (["public.precious"], ["REPLICATION"], ["statement_timeout = 0"])
-    assert (found["violation"], found["membership"]) == (["small ON public.orders"], ["web IN postgres"])
+    assert (found["violation"], found["membership"]) == (["small ON public.orders"], ["mover IN pg_signal_backend", "web IN postgres"])
     assert migration.findings("check", False, databases={"shop": "shop", "wrong": "wrong"})["no-database"] == ["wrong"]
     assert migration.findings("check", False, databases={"shop": "postgres"})["reserved-name"] == ["postgres"]
     assert migration.run("check", migration.request(False, databases={}))["databases"] == {"shop": "shop"}
@@ -206,7 +108,7 @@ def test_a_lost_or_recreated_slot_never_passes(migration):
     migration.run("cutover", fails="migration-slot")
     source.sql(f"SELECT pg_create_logical_replication_slot('{name}', 'pgoutput')", "shop")
     migration.target.sql(f"ALTER SUBSCRIPTION {name} ENABLE", "shop_migration")
-    assert '"orders"' in migration.run("cutover", fails="migration-differs")
+    assert "public.orders" in migration.run("cutover", fails="migration-differs")
     migration.assert_undone()
 
 

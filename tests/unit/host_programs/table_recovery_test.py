@@ -148,15 +148,13 @@ def test_many_dependents_fit_into_the_result(member):
     assert len(result.report["missing"]) == 60 and len(result.output) < 65536
 
 
-def test_a_function_without_a_search_path_is_named_and_the_remedy_works(member):
+def test_a_function_without_a_search_path_computes_its_column_and_stays_as_it_is(member):
     member.sql("""CREATE FUNCTION twice(int) RETURNS int IMMUTABLE RETURN 2 * $1;
         CREATE FUNCTION doubled(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN twice($1); END';
         CREATE TABLE numbers (n int, d int GENERATED ALWAYS AS (doubled(n)) STORED); INSERT INTO numbers VALUES (1)""")
     member.back_up()
-    result = member.recover("numbers", "numbers_old")
-    assert result.error == "extract-search-path" and result.detail.startswith("public.doubled(integer)")
-    member.sql("ALTER FUNCTION doubled SET search_path = public")
-    assert member.recover("numbers", "numbers_old").report["rows"] == 1
+    assert member.recover("numbers", "numbers_old").report["differences"] == []
+    assert member.sql("SELECT d, (SELECT count(proconfig) FROM pg_proc WHERE proname = 'doubled') FROM numbers_old") == "2|0"
 
 
 def test_a_database_with_more_tables_than_locks_is_recovered(start_member):
@@ -173,3 +171,57 @@ def test_settings_of_the_superuser_do_not_matter(member, odd_settings):
     member.back_up()
     assert member.recover("salaries", "salaries_old").report["rows"] == 1000
     assert member.sql("SELECT count(*) FROM salaries_old") == "1000"
+
+
+def test_large_objects_are_recovered_shared_or_renumbered(member):
+    member.sql("""CREATE EXTENSION lo; CREATE ROLE clerk; CREATE TABLE documents (id int, body lo); SELECT lo_from_bytea(9, 'other');
+        INSERT INTO documents SELECT n, lo_from_bytea(n, 'contract') FROM generate_series(1, 3) n; GRANT SELECT ON LARGE OBJECT 1 TO clerk""")
+    member.back_up()
+    member.sql("SELECT lo_unlink(1), lo_put(2, 0, 'CON'), lo_unlink(9)")
+    report = member.recover("documents", "documents_old").report
+    assert (report["large_objects"], report["renumbered"], report["differences"]) == (2, 1, [])
+    assert member.sql("SELECT string_agg(encode(lo_get(body), 'escape'), ' ') FROM documents_old") == "contract contract contract"
+    assert member.sql("SELECT encode(lo_get(2), 'escape'), count(*) FROM pg_largeobject_metadata; SET ROLE clerk; SELECT length(lo_get(1))") == "CONtract|4\n8"
+
+
+def test_a_failed_load_leaves_no_large_object(member):
+    member.sql("CREATE ROLE clerk; CREATE TABLE documents AS SELECT lo_create(1) AS body; GRANT SELECT ON documents TO clerk")
+    member.back_up()
+    member.sql("SELECT lo_unlink(1); DROP TABLE documents; DROP ROLE clerk")
+    assert member.recover("documents", "documents").error == "extract-failed"
+    assert member.sql("SELECT count(*) FROM pg_largeobject_metadata") == "0"
+
+
+def test_the_suggested_view_has_its_privileges_and_is_compared(member):
+    member.sql(SALARIES + """CREATE ROLE readers; CREATE ROLE bi LOGIN IN ROLE readers; CREATE ROLE web LOGIN; CREATE VIEW top AS SELECT id, name FROM salaries;
+        GRANT SELECT ON top TO readers; GRANT UPDATE (name) ON top TO bi WITH GRANT OPTION; CREATE RULE keep AS ON DELETE TO top DO INSTEAD NOTHING""")
+    view = member.dump("--table=top")
+    member.back_up()
+    member.sql("DROP TABLE salaries CASCADE; GRANT readers TO web")
+    report = member.recover("salaries", "salaries").report
+    assert [(item["kind"], item["logins"], item["details"]) for item in report["differences"]] == [("wider", ["web"], ["SELECT ON TABLE public.top"])]
+    member.sql(report["missing"][0]["statement"])
+    assert member.dump("--table=top") == view
+
+
+def test_a_database_is_computed_with_its_search_path_and_its_owners_time_zone(member):
+    member.sql("CREATE ROLE app LOGIN; CREATE DATABASE app OWNER app; ALTER ROLE app SET timezone = 'America/New_York'")
+    member.sql("""CREATE EXTENSION earthdistance CASCADE; SET ROLE app; SET timezone = 'America/New_York';
+        CREATE FUNCTION day_of(timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1::date; END';
+        CREATE FUNCTION local_day(timestamptz) RETURNS date IMMUTABLE LANGUAGE sql AS 'SELECT day_of($1)';
+        CREATE TABLE sales (x float8, at timestamptz, day date GENERATED ALWAYS AS (local_day(at)) STORED); INSERT INTO sales VALUES (1, '2026-03-01 21:00');
+        CREATE INDEX ON sales USING gist (ll_to_earth(x, x)); CREATE MATERIALIZED VIEW days AS SELECT at::date FROM sales""", "app")
+    member.back_up()
+    assert member.recover("", "app_old", database="app").report["differences"] == []
+    assert member.dump(database="app_old") == member.dump(database="app")
+    assert member.recover("sales", "sales_old", database="app").report["differences"] == []
+    assert member.sql("SELECT day FROM sales_old", "app") == member.sql("TABLE days", "app_old") == "2026-03-01"
+
+
+def test_a_library_that_was_preloaded_after_the_backup_is_loaded(member):
+    member.sql("CREATE TABLE t ()")
+    member.back_up()
+    member.sql("ALTER SYSTEM SET shared_preload_libraries = auto_explain")
+    with open(member.home / "backup/postgresql.conf", "a") as file:
+        file.write("auto_explain.log_min_duration = 0\n")
+    assert "Query Text:" in member.recover("t", "t_old").output

@@ -16,6 +16,8 @@ void recordAccess(PostgresFacts &server, const QJsonObject &wanted)
     QJsonObject roles;
     for (const QString &name : before["roles"].toObject().keys() + wanted["roles"].toObject().keys()) {
         QJsonObject items = wanted["roles"][name].toObject();
+        if (items.isEmpty() && before["roles"][name]["items"].toObject().contains("owner"))
+            items = {{"login", "on"}, {"owner", "on"}};
         if (!items.contains("login") && before["roles"][name]["items"].toObject().contains("login"))
             items.insert("login", "off");
         if (!items.isEmpty())

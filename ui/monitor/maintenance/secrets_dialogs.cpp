@@ -102,6 +102,11 @@ QString PasswordsDialog::missingInput() const
 void PasswordsDialog::describe(OperationPreview &preview)
 {
     preview.steps << tr("The new values are saved in the secret store when you start, before any host is changed.");
+    if (preview.forecast && std::ranges::any_of(changes().rotate, secret_name::isClientPassword)) {
+        preview.forecast->downtime = tr("New connections fail until the applications have the new password");
+        preview.forecast->warn(tr("The old password stops working at once, and “Connect” has the new one. To avoid "
+                                  "the outage, use “Rotate password…” in “Databases and users”."));
+    }
     DeploymentDialog::describe(preview);
 }
 

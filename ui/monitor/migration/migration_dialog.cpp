@@ -9,9 +9,11 @@
 #include <QComboBox>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QListWidget>
 #include <QPushButton>
 #include <QRadioButton>
 #include <QSpinBox>
+#include <QTextDocument>
 
 #include <array>
 #include <utility>
@@ -70,13 +72,15 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
       source_(new QLineEdit),
       password_(new QLineEdit),
       databases_(new QLineEdit),
+      owner_(new QLineEdit),
       method_(new QComboBox),
       actions_(new QButtonGroup(this)),
       jobs_(new QSpinBox),
       replace_(new QCheckBox(tr("Discard the copy, and copy again"))),
       onlyCounts_(new QCheckBox(tr("Compare only the numbers of rows"))),
       writersStopped_(new QCheckBox(tr("I have stopped the writers that cannot be locked out"))),
-      withoutSource_(new QCheckBox(tr("The source is gone")))
+      withoutSource_(new QCheckBox(tr("The source is gone"))),
+      differences_(new QListWidget)
 {
     const MigrationOrder &last = checked_;
     source_->setText(last.source);
@@ -84,7 +88,14 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
     password_->setEchoMode(QLineEdit::Password);
     databases_->setText(last.databases.join(QStringLiteral(", ")));
     databases_->setPlaceholderText(tr("That of the source, or all. To rename: old=new"));
-    method_->addItems({tr("Offline: down for the whole copy"), tr("Online: down only for the cutover")});
+    owner_->setText(last.owner);
+    owner_->setPlaceholderText(tr("That of the project, or else of the source"));
+    differences_->setAccessibleName(tr("Differences to accept"));
+    differences_->setWordWrap(true);
+    differences_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+    differences_->setFixedHeight(7 * fontMetrics().lineSpacing());
+    method_->addItems({tr("Offline: the cutover stops the source, and copies everything"),
+                       tr("Online: the cutover stops the source briefly")});
     method_->setCurrentIndex(last.isOnline ? 1 : 0);
     jobs_->setRange(1, 64);
     jobs_->setValue(last.jobs);
@@ -99,7 +110,7 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
 
     setAction(nextAction(workspace.monitor.facts(), hasBegun_ ? MigrationAction::Cutover : last.action));
     // Not while the user types: a partial password would count as a failed login.
-    for (QLineEdit *field : {source_, password_, databases_}) {
+    for (QLineEdit *field : {source_, password_, databases_, owner_}) {
         connect(field, &QLineEdit::textEdited, this, [this] { setPlan(std::nullopt); });
         connect(field, &QLineEdit::editingFinished, this, [this] {
             if (!plan() && !order().password.isEmpty())
@@ -110,6 +121,7 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
         isChosen_ = true;
         replan();
     });
+    connect(differences_, &QListWidget::itemChanged, this, &MigrationDialog::replanSoon);
     connect(method_, &QComboBox::activated, this, &MigrationDialog::replan);
     connect(jobs_, &QSpinBox::valueChanged, this, &MigrationDialog::replanSoon);
     for (QCheckBox *box : {replace_, onlyCounts_, writersStopped_, withoutSource_})
@@ -132,10 +144,12 @@ void MigrationDialog::addOptions()
     options_ = new QFormLayout(fields);
     options_->setContentsMargins(0, 0, 0, 0);
     options_->addRow(tr("Databases"), databases_);
+    options_->addRow(tr("Owner"), owner_);
     options_->addRow(tr("Parallel jobs"), jobs_);
     for (QCheckBox *box : {onlyCounts_, writersStopped_, withoutSource_})
         options_->addRow(box);
     inputs()->addRow(replace_);
+    inputs()->addRow(tr("Accept"), differences_);
     inputs()->addRow(new Fold(tr("Advanced options"), fields));
     inputs()->addRow(fields);
 }
@@ -154,8 +168,13 @@ MigrationOrder MigrationDialog::order() const
     order.writersStopped = order.action == MigrationAction::Cutover && writersStopped_->isChecked();
     order.withoutSource = order.action == MigrationAction::Abort && withoutSource_->isChecked();
     order.password = Secret(password_->text());
+    for (int row = 0; row < differences_->count(); ++row) {
+        if (const QListWidgetItem *item = differences_->item(row); item->checkState() == Qt::Checked)
+            order.accepted << item->data(Qt::UserRole).toString();
+    }
     if (hasBegun_)
         return order;
+    order.owner = owner_->text().trimmed();
     order.source = source_->text().trimmed();
     if (order.password.isEmpty() && order.source == checked_.source)
         order.password = checked_.password;
@@ -187,7 +206,25 @@ void MigrationDialog::planned(ComparedPlan plan)
         replan();
         return;
     }
+    offerDifferences(plan);
     setPlan(std::move(plan));
+}
+
+void MigrationDialog::offerDifferences(const ComparedPlan &plan)
+{
+    const auto *workflow = dynamic_cast<const MigrationWorkflow *>(plan.workflow.get());
+    if (workflow == nullptr || !workflow->inspection().report.contains(u"differences"))
+        return;
+    const QSignalBlocker quiet(differences_);
+    differences_->clear();
+    for (const Difference &difference : differencesIn(workflow->inspection().report.value(u"differences"))) {
+        if (difference.id.isEmpty())
+            continue;
+        auto *item = new QListWidgetItem(differenceText(difference), differences_);
+        item->setData(Qt::UserRole, difference.id);
+        item->setToolTip(Qt::convertFromPlainText(difference.details.mid(0, 40).join(u'\n')));
+        item->setCheckState(difference.isAccepted ? Qt::Checked : Qt::Unchecked);
+    }
 }
 
 void MigrationDialog::describe(OperationPreview &preview)
@@ -199,6 +236,8 @@ void MigrationDialog::describe(OperationPreview &preview)
     actions_->button(static_cast<int>(MigrationAction::Cutover))->setEnabled(hasBegun_);
     inputs()->setRowVisible(actions_->button(static_cast<int>(MigrationAction::Abort)), hasBegun_);
     options_->setRowVisible(databases_, !hasBegun_);
+    options_->setRowVisible(owner_, !hasBegun_);
+    inputs()->setRowVisible(differences_, differences_->count() > 0 && action != MigrationAction::Abort);
     options_->setRowVisible(jobs_, !hasBegun_);
     inputs()->setRowVisible(replace_, hasBegun_ && action == MigrationAction::Start);
     options_->setRowVisible(onlyCounts_, action == MigrationAction::Cutover);

@@ -6,6 +6,7 @@
 class QButtonGroup;
 class QCheckBox;
 class QComboBox;
+class QListWidget;
 class QSpinBox;
 
 namespace howdah::ui {
@@ -24,6 +25,7 @@ public:
 private:
     void addStage(MigrationOrder::Action action, const QString &title, const QString &explanation);
     void addOptions();
+    void offerDifferences(const ComparedPlan &plan);
     void describe(OperationPreview &preview) override;
     void planned(ComparedPlan plan) override;
 
@@ -33,6 +35,7 @@ private:
     QLineEdit *source_;
     QLineEdit *password_;
     QLineEdit *databases_;
+    QLineEdit *owner_;
     QComboBox *method_;
     QButtonGroup *actions_;
     QFormLayout *options_ = nullptr;
@@ -41,6 +44,7 @@ private:
     QCheckBox *onlyCounts_;
     QCheckBox *writersStopped_;
     QCheckBox *withoutSource_;
+    QListWidget *differences_; ///< those that the DBA can accept, each with its ID
 };
 
 } // namespace howdah::ui

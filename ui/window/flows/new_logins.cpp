@@ -23,6 +23,10 @@ void announceNewLogins(Workspace &workspace, NoticeArea &notices)
             && compared->plan.find(host.host + QStringLiteral("/users")) != nullptr) {
             const QStringList before = enabledByHowdah(*server);
             logins = passwordLogins(compared->project);
+            for (const DatabaseUser &user : compared->project.postgres.users) {
+                if (isOwner(compared->project, currentLogin(user)))
+                    logins << user.name;
+            }
             logins.removeIf([&](const QString &login) { return before.contains(login); });
         }
     }

@@ -36,7 +36,7 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
     table_->setRootIsDecorated(false);
     table_->setUniformRowHeights(true);
     table_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    new EmptyText(table_, tr("Only the owners of the databases can log in."));
+    new EmptyText(table_, tr("The project has no database with an owner, and no user."));
     remove_->setToolTip(tr("Takes the user's access away at the next deployment. Howdah never drops a role."));
     auto *buttons = new QHBoxLayout;
     for (QPushButton *button : {add_, edit_, remove_, rotate_, connect_})
@@ -48,7 +48,10 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
     layout->addLayout(buttons);
     setFocusProxy(table_);
 
-    const auto editSelected = [this] { edit(static_cast<std::size_t>(table_->currentIndex().row())); };
+    const auto editSelected = [this] {
+        if (edit_->isEnabled())
+            edit(static_cast<std::size_t>(table_->currentIndex().row()));
+    };
     connect(add_, &QPushButton::clicked, this, [this] { edit(workspace_.document.project().postgres.users.size()); });
     connect(edit_, &QPushButton::clicked, this, editSelected);
     connect(table_, &QTreeWidget::itemActivated, this, editSelected);
@@ -57,7 +60,12 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
             project.postgres.users.erase(project.postgres.users.begin() + row);
         });
     });
-    connect(rotate_, &QPushButton::clicked, this, &UserTable::rotate);
+    connect(rotate_, &QPushButton::clicked, this, [this] {
+        if (const DatabaseUser user = *selected(); user.rotating)
+            askToFinishRotation(user);
+        else
+            askToRotate(user);
+    });
     connect(connect_, &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this, selected()->name))->open(); });
     connect(table_, &QTreeWidget::currentItemChanged, this, &UserTable::updateButtons);
@@ -74,9 +82,8 @@ void UserTable::showEvent(QShowEvent *event)
 
 const DatabaseUser *UserTable::selected() const
 {
-    const std::vector<DatabaseUser> &users = workspace_.document.project().postgres.users;
     const int row = table_->currentIndex().row();
-    return row >= 0 && row < std::ssize(users) ? &users[static_cast<std::size_t>(row)] : nullptr;
+    return row >= 0 && row < std::ssize(rows_) ? &rows_[static_cast<std::size_t>(row)] : nullptr;
 }
 
 bool UserTable::canLogIn(const QString &login) const
@@ -87,8 +94,9 @@ bool UserTable::canLogIn(const QString &login) const
 
 QStringList UserTable::cellsOf(const DatabaseUser &user) const
 {
+    const QMap<QString, QString> levels = accessLevels(workspace_.document.project(), user);
     QStringList access;
-    for (const auto &[database, level] : user.access.asKeyValueRange())
+    for (const auto &[database, level] : levels.asKeyValueRange())
         access << QStringLiteral("%1: %2").arg(database, accessTitle(level));
     QString login = user.authentication == Authentication::Ldap ? QStringLiteral("LDAP") : currentLogin(user);
     QString sessions = QStringLiteral("–");
@@ -111,7 +119,7 @@ void UserTable::fill()
 {
     if (!isVisible())
         return;
-    const std::vector<DatabaseUser> &users = workspace_.document.project().postgres.users;
+    const std::vector<DatabaseUser> &users = rows_ = usersAndOwners(workspace_.document.project());
     const std::vector<Finding> findings = workspace_.document.openFindings();
     while (table_->topLevelItemCount() > std::ssize(users))
         delete table_->takeTopLevelItem(table_->topLevelItemCount() - 1);
@@ -141,8 +149,11 @@ void UserTable::fill()
 void UserTable::updateButtons()
 {
     const DatabaseUser *user = selected();
-    for (QPushButton *button : {edit_, remove_, connect_})
-        button->setEnabled(user != nullptr);
+    const bool isOnlyOwner =
+        user != nullptr && user->access.isEmpty() && isOwner(workspace_.document.project(), user->name);
+    for (QPushButton *button : {edit_, remove_})
+        button->setEnabled(user != nullptr && !isOnlyOwner);
+    connect_->setEnabled(user != nullptr);
     const bool isRotating = user != nullptr && user->rotating;
     const bool hasPassword = user != nullptr && user->authentication == Authentication::Password;
     rotate_->setText(isRotating ? tr("Finish rotation…") : tr("Rotate password…"));
@@ -169,23 +180,30 @@ void UserTable::edit(std::size_t index)
 
 void UserTable::change(const QString &step, const DatabaseUser &user)
 {
-    workspace_.document.edit(step, {}, [&](Project &project) {
-        std::ranges::replace_if(
-            project.postgres.users, [&](const DatabaseUser &one) { return one.name == user.name; }, user);
-    });
+    workspace_.document.edit(step, {}, [&](Project &project) { storeRotation(project, user); });
     Q_EMIT reviewRequested();
 }
 
-void UserTable::rotate()
+void UserTable::askToRotate(const DatabaseUser &user)
 {
-    DatabaseUser user = *selected();
-    if (user.rotating) {
-        askToFinishRotation(user);
-    } else if (startRotation(user)) {
-        workspace_.vault.set(secret_name::user(currentLogin(user)),
+    auto *question = new QMessageBox(QMessageBox::Question, tr("Rotate password"),
+                                     tr("Enable the login %1 with a new password?").arg(otherLogin(user)),
+                                     QMessageBox::Cancel, this);
+    question->setTextFormat(Qt::PlainText);
+    question->setAttribute(Qt::WA_DeleteOnClose);
+    question->setInformativeText(
+        tr("1. Deploy. %1 keeps working, and %2 gets the same access.\n2. Give the applications the new connection "
+           "string, which Howdah then shows.\n3. Click “Finish rotation…” to disable %1.")
+            .arg(currentLogin(user), otherLogin(user)));
+    QPushButton *start = question->addButton(tr("&Enable and review"), QMessageBox::AcceptRole);
+    connect(start, &QPushButton::clicked, this, [this, rotated = user]() mutable {
+        if (!startRotation(rotated))
+            return;
+        workspace_.vault.set(loginSecret(workspace_.document.project(), currentLogin(rotated)),
                              generatePassword()); // the store may have a retired one
-        change(tr("Rotate a password"), user);
-    }
+        change(tr("Rotate a password"), rotated);
+    });
+    question->open();
 }
 
 void UserTable::askToFinishRotation(const DatabaseUser &user)

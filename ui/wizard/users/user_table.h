@@ -9,7 +9,7 @@ class QTreeWidget;
 
 namespace howdah::ui {
 
-/// The project's users with their sessions, and the buttons that edit them.
+/// The project's users and owners with their sessions, and the buttons that edit them.
 class UserTable final : public QWidget {
     Q_OBJECT
 
@@ -30,11 +30,12 @@ private:
     void updateButtons();
     void edit(std::size_t index);
     void change(const QString &step, const DatabaseUser &user);
-    void rotate();
+    void askToRotate(const DatabaseUser &user);
     void askToFinishRotation(const DatabaseUser &user);
 
     Workspace &workspace_;
     LiveAccess &live_;
+    std::vector<DatabaseUser> rows_;
     QTreeWidget *table_;
     QPushButton *add_;
     QPushButton *edit_;

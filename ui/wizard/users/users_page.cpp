@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/project/file/customized_keys.h"
+#include "core/workflow/users/unmanaged.h"
 #include "ui/document/databases_field.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
@@ -12,6 +13,7 @@
 #include "ui/wizard/users/ldap_fields.h"
 #include "ui/wizard/users/user_table.h"
 
+#include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -154,6 +156,34 @@ void UsersPage::showLiveState()
     }
     if (report.findings.size() > shown)
         findings_->addWidget(mutedLabel(tr("%1 more not shown").arg(report.findings.size() - shown)));
+    showUnmanaged(report);
+}
+
+void UsersPage::showUnmanaged(const AccessReport &report)
+{
+    const std::vector<Unmanaged> items = unmanagedIn(workspace_.document.project(), report);
+    if (items.empty())
+        return;
+    auto *card = new InlineQuestion(Tone::Accent);
+    card->setHeadline(tr("Not in the project"));
+    auto *menu = new QMenu(card);
+    QStringList names;
+    for (const Unmanaged &item : items) {
+        names << (item.owner.isEmpty() ? tr("login %1") : tr("database %1")).arg(item.name);
+        menu->addAction(QString(names.last()).replace(u'&', QStringLiteral("&&")), this, [this, item] {
+            Secrets secrets = workspace_.vault.secrets();
+            keepOwnerPassword(workspace_.document.project(), item, secrets);
+            secrets.removeIf(
+                [&](const Secrets::iterator &one) { return workspace_.vault.secrets().contains(one.key()); });
+            workspace_.vault.set(secrets);
+            workspace_.document.edit(tr("Add to the project"), {},
+                                     [&](Project &project) { addToProject(project, item); });
+        });
+    }
+    card->setDetail(names.mid(0, 10).join(QStringLiteral(", "))
+                    + (names.size() > 10 ? QStringLiteral(", …") : QString()));
+    card->addButton(tr("Add to the project"))->setMenu(menu);
+    findings_->addWidget(card);
 }
 
 } // namespace howdah::ui

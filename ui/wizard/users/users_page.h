@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workflow/users/access_report.h"
 #include "ui/document/workspace.h"
 #include "ui/widgets/forms/form_page.h"
 
@@ -32,6 +33,7 @@ private:
     void addRuleFields(Form *form);
     void showMessages();
     void showLiveState();
+    void showUnmanaged(const AccessReport &report);
 
     Workspace &workspace_;
     FieldBindings *bindings_;

@@ -121,7 +121,7 @@ QStringList adoptedRules(const Project &project, const ClusterFacts &facts)
                   << QStringLiteral("%1 all replicator,rewinder %2 scram-sha-256").arg(members, address);
     }
     rules << peerHbaRules(project) << QStringLiteral("host all rewinder all reject") << poolerRoleRules(project, facts)
-          << rulesOfUsers(project, facts) << project.postgres.hba
+          << rulesOfUsers(project, facts) << projectRules(project)
           << QStringLiteral("host all postgres,replicator all reject");
     QStringList clients = project.postgres.clientNetworks;
     for (const Host *balancer : project.withRole(Role::Haproxy))
@@ -139,7 +139,7 @@ QStringList hbaRules(const Project &project, const ClusterFacts &facts)
     if (isAdopted(project))
         return adoptedRules(project, facts);
     QStringList rules;
-    for (const QString &rule : project.postgres.hba) {
+    for (const QString &rule : projectRules(project)) {
         if (isLocal(rule))
             rules << rule;
     }
@@ -169,7 +169,7 @@ QStringList hbaRules(const Project &project, const ClusterFacts &facts)
     rules << peerHbaRules(project);
     // Only members log in as these.
     rules << QStringLiteral("host all replicator,rewinder all reject") << poolerRoleRules(project, facts);
-    for (const QString &rule : project.postgres.hba) {
+    for (const QString &rule : projectRules(project)) {
         if (!isLocal(rule))
             rules << rule;
     }

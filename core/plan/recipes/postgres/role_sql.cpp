@@ -44,7 +44,7 @@ std::vector<PasswordRole> passwordRoles(const Project &project)
         {QStringLiteral("rewinder"), QLatin1String(secret_name::rewind)}};
     if (hasPooler(project))
         roles.push_back({poolerRole, QLatin1String(secret_name::pooler)});
-    for (const QString &owner : databaseOwners(project))
+    for (const QString &owner : enabledOwners(project))
         roles.push_back({owner, secret_name::databaseOwner(owner), true});
     for (const QString &login : passwordLogins(project))
         roles.push_back({login, secret_name::user(login), true});

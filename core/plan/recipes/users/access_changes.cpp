@@ -69,6 +69,8 @@ private:
     {
         const QString before = before_.value(QStringLiteral("login"));
         const QString after = after_.value(QStringLiteral("login"));
+        if (before_.isEmpty() && after == u"on" && after_.contains(QStringLiteral("owner")))
+            return;
         if (after == u"off" && before != u"off") {
             changes_.removed << AccessWords::tr(
                                     "Login %1 is disabled, and its sessions are terminated. The role is not dropped.")

@@ -42,6 +42,8 @@ void addUser(const Project &project, const DatabaseUser &user, AccessState &stat
     }
     if (!enabled.contains(user.name) || !user.adopt)
         items.insert(QStringLiteral("login"), enabled.contains(user.name) ? on : QStringLiteral("off"));
+    if (isOwner(project, user.name))
+        items.insert(QStringLiteral("owner"), on);
     if (user.adopt)
         items.insert(QStringLiteral("adopt"), on);
     if (user.authentication == Authentication::Ldap)
@@ -123,6 +125,8 @@ AccessItems roleAfter(const AccessState &applied, const AccessState &wanted, con
 {
     const QString login = QStringLiteral("login");
     AccessItems items = wanted.roles.value(role);
+    if (const QString owner = QStringLiteral("owner"); items.isEmpty() && applied.roles.value(role).contains(owner))
+        return {{login, QStringLiteral("on")}, {owner, QStringLiteral("on")}};
     if (applied.roles.value(role).contains(login) && !items.contains(login))
         items.insert(login, QStringLiteral("off"));
     return items;

@@ -9,7 +9,7 @@ namespace howdah {
 /// What Howdah sets on one role or database. core/programs/howdah/access applies the items, and records them in the cluster.
 ///
 /// A role has `login` (on, off), `limit`, `member:ROLE`, `set:PARAMETER` and `role:DATABASE`, the role that its sessions in that database
-/// assume. `access:DATABASE`, `networks`, `ldap`, `adopt` and `second-login` only describe the user.
+/// assume. `access:DATABASE`, `networks`, `ldap`, `adopt`, `owner` and `second-login` only describe the user.
 /// A database has `private`, `read-only` and `read-write`, each with the owner's name, `group:LEVEL` and `owner`.
 using AccessItems = QMap<QString, QString>;
 
@@ -23,7 +23,7 @@ struct AccessState {
 /// What the cluster has recorded, without roles and databases that were dropped since. Error: Blocked, if the record cannot be read.
 [[nodiscard]] Result<AccessState> appliedAccess(const PostgresFacts &server);
 
-/// The items of a role once `wanted` is applied: a login that Howdah has managed stays in the record, disabled.
+/// The items of a role once `wanted` is applied: a login that Howdah has managed stays in the record, disabled unless it is an owner's.
 [[nodiscard]] AccessItems roleAfter(const AccessState &applied, const AccessState &wanted, const QString &role);
 [[nodiscard]] bool isApplied(const AccessState &applied, const AccessState &wanted);
 

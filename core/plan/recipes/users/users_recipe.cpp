@@ -56,7 +56,8 @@ void refuseUnfitRoles(const PlanContext &context, const PostgresFacts *server, c
             plan.refuse(refusal("role-conflict",
                                 PlanText::tr("role %1 cannot be adopted, because it does not exist").arg(role),
                                 PlanText::tr("correct the name, or remove adopt from the user to create the role")));
-        else if (!adopts && found.roles.contains(role) && !applied.roles.contains(role))
+        else if (!adopts && found.roles.contains(role) && !applied.roles.contains(role)
+                 && !isOwner(context.project, role))
             plan.refuse(refusal(
                 "role-conflict",
                 PlanText::tr("role %1 already exists, and was not created as a user of this project").arg(role),
@@ -82,8 +83,9 @@ void planUserRemoval(const PlanContext &context, const AccessState &applied, con
     remaining.roles.removeIf([&](const auto &role) {
         const QString user = role.value().value(QStringLiteral("second-login"), role.key());
         const AccessItems items = applied.roles.value(user);
+        const bool usesSecond = applied.roles.value(secondLogin(user)).contains(QStringLiteral("second-login"));
         return !wanted.roles.contains(user)
-               && (items.contains(QStringLiteral("networks")) || items.contains(QStringLiteral("ldap")));
+               && (usesSecond || items.contains(QStringLiteral("networks")) || items.contains(QStringLiteral("ldap")));
     });
     if (remaining.roles.size() == applied.roles.size())
         return;
@@ -128,10 +130,13 @@ void addUserChanges(const PlanContext &context, const AccessState &applied, cons
 {
     QJsonObject verifiers;
     std::vector<Note> notes;
-    for (const QString &login : passwordLogins(context.project)) {
+    QStringList returning = enabledOwners(context.project);
+    returning.removeIf(
+        [&](const QString &owner) { return applied.roles.value(owner).value(QStringLiteral("login")) != u"off"; });
+    for (const QString &login : passwordLogins(context.project) + returning) {
         if (applied.roles.value(login).value(QStringLiteral("login")) == u"on")
             continue;
-        const QString name = secret_name::user(login);
+        const QString name = loginSecret(context.project, login);
         if (const Secret password = context.inputs.secrets.value(name); !password.isEmpty())
             verifiers.insert(login, QString::fromUtf8(passwordToStore(password, ownSalt(context, login)).reveal()));
         else if (isUnknown(context.inputs.secrets, name) && !startsFromBackup(context))
@@ -236,7 +241,7 @@ void planUsers(const PlanContext &context, PlanBuilder &plan)
     StepBuilder step(stepId(leader, "users"), facts, PlanText::tr("Set up users and access"));
     step.needs({stepId(leader, "databases"), stepId(leader, "passwords"), stepId(leader, "users-remove")});
     step.needs(planRuleWaits(context, plan));
-    if (std::ranges::any_of(context.project.postgres.users, hasOwnRules)) {
+    if (std::ranges::any_of(hbaRules(context.project, context.facts), isUserRule)) {
         for (const Host *balancer : context.project.withRole(Role::Haproxy))
             step.needs(stepId(*balancer, "pooler"));
     }

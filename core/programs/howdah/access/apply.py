@@ -3,18 +3,19 @@
 import json
 import os
 import sys
-from typing import Dict, List, Optional
+from typing import Any, Dict, List, Optional, Tuple
 
 from howdah.access.catalog import Catalog, Items, State, execute
-from howdah.access.privileges import LEVELS, grant_on_existing_objects, grant_on_future_objects, make_private
+from howdah.access.privileges import LEVELS, levels_sql, private_sql
 from howdah.access.roles import change_role, changed_by_hand, item_sql
+from howdah.access.twins import inheritance_sql
 from howdah.server.member import patroni_file
 from howdah.server.sql import sql_name, sql_string
 
 
-def deployed_state() -> Optional[State]:
+def deployed_state(path: str = "") -> Optional[State]:
     """The file that each deployment writes on every member. None if the cluster has never had users."""
-    path = "/etc/howdah/%s/access.json" % patroni_file()["scope"]
+    path = path or "/etc/howdah/%s/access.json" % patroni_file()["scope"]
     if not os.path.exists(path):
         return None
     with open(path, encoding="utf-8") as file:
@@ -42,14 +43,22 @@ def create_roles(socket: str, wanted: State) -> None:
 
 
 def change_database(socket: str, name: str, applied: Items, wanted: Items) -> None:
-    """Grants to a group stay when its last user leaves, so they are made once."""
-    for level in LEVELS:
-        if level in wanted and applied.get(level) != wanted[level]:
-            grant_on_future_objects(socket, name, level, wanted["group:" + level], wanted[level])
-        if level in wanted and level not in applied:
-            grant_on_existing_objects(socket, name, level, wanted["group:" + level])
+    statements = levels_sql(name, applied, wanted)
     if "private" in wanted and applied.get("private") != wanted["private"]:
-        make_private(socket, name, wanted["private"])
+        statements += private_sql(name, wanted["private"])
+    if statements:
+        execute(socket, statements, name)
+
+
+def recording_sql(socket: str, databases: Dict[str, Tuple[Dict[str, Any], Items]]) -> str:
+    """Records databases that are about to get these names, each with its row and the items that it has already."""
+    catalog = Catalog(socket)
+    for name, (row, items) in databases.items():
+        previous = catalog.record["databases"].pop(name, {})
+        catalog.record["databases"][name] = {"oid": row["oid"], "items": items, **({"was_public": previous.get("was_public", False)} if "private" in items else {})}
+        for entry in catalog.record["roles"].values():
+            entry["items"].pop("role:" + name, None)
+    return catalog.save_sql() if any(items for _, items in databases.values()) else ""
 
 
 def change_databases(socket: str, catalog: Catalog, wanted: State) -> List[str]:
@@ -85,6 +94,7 @@ def apply_access(socket: str, wanted: State, passwords: Dict[str, str]) -> None:
     create_roles(socket, wanted)
     catalog = Catalog(socket)
     statements = change_databases(socket, catalog, wanted)
+    inheritance = inheritance_sql(socket, catalog, wanted)
     recorded = catalog.record["roles"]
     for name in sorted((set(wanted["roles"]) | set(recorded)) & set(catalog.roles)):
         role = catalog.roles[name]
@@ -96,6 +106,7 @@ def apply_access(socket: str, wanted: State, passwords: Dict[str, str]) -> None:
             statements.append("ALTER ROLE %s PASSWORD %s" % (sql_name(name), sql_string(passwords[name])))
         if not entry["items"]:
             del recorded[name]
+    statements += inheritance
     if statements or (catalog.record != catalog.stored and (recorded or any(entry["items"] for entry in catalog.record["databases"].values()) or catalog.stored["roles"])):
         execute(socket, "BEGIN;\n%s%sCOMMIT;\n" % ("".join(statement + ";\n" for statement in statements), catalog.save_sql()))
 
@@ -118,4 +129,4 @@ def repair_access(socket: str, name: str) -> None:
     if name in catalog.record["roles"]:
         items = catalog.record["roles"][name]["items"]
         keys = changed_by_hand(items, catalog.roles[name]["items"])
-        execute(socket, "BEGIN;\n%sCOMMIT;\n" % "".join(item_sql(name, key, items[key]) + ";\n" for key in keys if can_apply(catalog, key, items[key])))
+        execute(socket, "BEGIN;\n%sCOMMIT;\n" % "".join(item_sql(name, key, items[key], "owner" in items) + ";\n" for key in keys if can_apply(catalog, key, items[key])))

@@ -59,7 +59,9 @@ class Catalog:
         self.record: Dict[str, Any] = json.loads(json.dumps(self.stored))
         for kind in ("roles", "databases"):
             self.record[kind] = {name: entry for name, entry in self.record[kind].items() if found[kind].get(name, {}).get("oid") == entry["oid"]}
-        for entry in self.record["roles"].values():
+        for name, entry in self.record["roles"].items():
+            if "owner" in entry["items"] and entry["items"]["login"] == "off" and not self.roles[name]["password"]:
+                self.roles[name]["items"]["login"] = "off"
             entry["items"] = {key: value for key, value in entry["items"].items() if not key.startswith("role:") or key[5:] in self.record["databases"]}
 
     def save_sql(self) -> str:

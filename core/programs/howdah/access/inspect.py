@@ -1,10 +1,17 @@
 """Reports the sessions of a server and, on the leader, where its privileges differ from the record. It changes nothing."""
 
-from typing import Any, Dict, List
+import collections
+from typing import Any, Dict, List, Tuple
 
 from howdah.access.catalog import Catalog, Items, query_json
 from howdah.access.privileges import LEVELS, OBJECTS_SQL, lacks_privilege_sql
 from howdah.access.roles import changed_by_hand
+from howdah.access.twins import unequal_twins
+from howdah.compare.access import gains_text, read_access
+from howdah.compare.catalog import Roles
+from howdah.compare.levels import Levels, attributes_of
+from howdah.process import Stop
+from howdah.server.connection import Database, Server
 from howdah.server.sql import sql_string
 
 Finding = Dict[str, Any]
@@ -23,9 +30,11 @@ LOGINS_SQL = """SELECT jsonb_object_agg(rolname, jsonb_build_object('login', rol
     'databases', (SELECT coalesce(jsonb_agg(datname), '[]') FROM pg_database WHERE datallowconn AND %s::jsonb ? datname AND has_database_privilege(role.oid, oid, 'CONNECT'))))
     FROM pg_roles AS role WHERE rolname !~ '^pg_'"""
 
+OWNERS_SQL = "SELECT coalesce(jsonb_object_agg(datname, pg_get_userbyid(datdba)), '{}') FROM pg_database WHERE datallowconn AND NOT datistemplate"
+
 
 def finding(kind: str, subject: str, names: List[str]) -> List[Finding]:
-    return [{"kind": kind, "subject": subject, "count": len(names), "examples": sorted(names)[:5]}] if names else []
+    return [{"kind": kind, "subject": subject, "count": len(names), "examples": names[:5]}] if names else []
 
 
 def role_findings(catalog: Catalog) -> List[Finding]:
@@ -33,7 +42,7 @@ def role_findings(catalog: Catalog) -> List[Finding]:
     for name, entry in catalog.record["roles"].items():
         actual = catalog.roles[name]["items"]
         found += finding("role-changed", name, changed_by_hand(entry["items"], actual))
-        found += finding("other-membership", name, [key[7:] for key in actual if key.startswith("member:") and key not in entry["items"]])
+        found += finding("other-membership", name, [key[7:] for key in sorted(actual) if key.startswith("member:") and key not in entry["items"]])
     return found
 
 
@@ -53,7 +62,29 @@ def database_findings(socket: str, catalog: Catalog, name: str, items: Items) ->
             AND ('pg_proc'::regclass::oid, oid) NOT IN (SELECT * FROM of_extension) AND has_function_privilege(%s, oid, 'EXECUTE')""" % sql_string(group),
     }
     answer = query_json(socket, LIMITS + OBJECTS_SQL + "SELECT jsonb_build_object(%s)" % ", ".join("'%s', array(%s)" % pair for pair in queries.items()), name)
-    return found + [one for kind in queries for one in finding(kind, name, answer[kind])]
+    return found + [one for kind in queries for one in finding(kind, name, sorted(answer[kind]))]
+
+
+def excess_findings(server: Server, catalog: Catalog) -> List[Finding]:
+    """The effective access of each user's logins in every database, less its level there."""
+    roles, recorded = Roles(server), catalog.record["roles"]
+    users = {login: recorded.get(entry["items"].get("second-login"), entry)["items"] for login, entry in recorded.items()
+             if roles.has(login, "login") and entry["items"].get("login") != "off"}
+    found = [one for login, items in users.items() if "owner" not in items for one in finding("role-attributes", login, attributes_of(roles, login))]
+    users = {login: items for login, items in users.items() if "SUPERUSER" not in attributes_of(roles, login)}
+    excess: Dict[Tuple[str, str], List[str]] = collections.defaultdict(list)
+    for name in sorted(catalog.databases) if users else []:
+        try:
+            levels = Levels(read_access(Database(server, name), roles))
+        except Stop as stop:
+            found += finding("unreadable", name, [stop.args[1]])
+            continue
+        for login, items in users.items():
+            is_owner = "owner" in items and levels.access.has(login, levels.access.objects.by_name["DATABASE"], "o")
+            level = "owner" if is_owner else items.get("access:" + name, "")
+            excess["excess-access", login] += ["%s: %s" % (name, text) for text in gains_text(levels.excess(login, level))]
+            excess["hidden-rows", login] += ["%s: %s" % (name, text) for text in (levels.bypasses(login) if level in LEVELS else [])]
+    return found + [one for (kind, login), details in sorted(excess.items()) for one in finding(kind, login, details)]
 
 
 def inspect_access(socket: str, databases: str) -> Dict[str, Any]:
@@ -68,4 +99,9 @@ def inspect_access(socket: str, databases: str) -> Dict[str, Any]:
             findings += database_findings(socket, catalog, name, entry["items"])
         except SystemExit as failure:
             findings += finding("unreadable", name, [str(failure)])
-    return dict(report, findings=findings, logins=query_json(socket, LIMITS + LOGINS_SQL % sql_string(databases)))
+    findings += excess_findings(Server("cluster", "").connect_locally(socket, statement_timeout="20s"), catalog)
+    findings += [one for login, names in unequal_twins(socket, catalog).items() for one in finding("unequal-logins", login, names)]
+    logins = query_json(socket, LIMITS + LOGINS_SQL % sql_string(databases))
+    for name in set(logins).intersection(catalog.roles):
+        logins[name]["login"] &= catalog.roles[name]["items"]["login"] == "on"
+    return dict(report, findings=findings, databases=query_json(socket, LIMITS + OWNERS_SQL), logins=logins)

@@ -2,7 +2,7 @@
 
 from typing import Dict, List
 
-from howdah.access.catalog import execute
+from howdah.access.catalog import Items
 from howdah.server.sql import sql_name, sql_string
 
 LEVELS: Dict[str, Dict[str, List[str]]] = {
@@ -21,30 +21,41 @@ objects AS MATERIALIZED (SELECT 'SCHEMA' AS kind, oid, quote_ident(nspname) AS n
 """
 
 
-def grant_on_future_objects(socket: str, database: str, level: str, group: str, owner: str) -> None:
+def future_objects_sql(level: str, group: str, owner: str) -> str:
     """Without a schema, default privileges also cover future schemas."""
-    execute(socket, "".join("ALTER DEFAULT PRIVILEGES FOR ROLE %s GRANT %s ON %sS TO %s;\n" % (sql_name(owner), ", ".join(LEVELS[level][kind]), kind, sql_name(group))
-                            for kind in ("SCHEMA", "TABLE", "SEQUENCE")), database)
+    return "".join("ALTER DEFAULT PRIVILEGES FOR ROLE %s GRANT %s ON %sS TO %s;\n" % (sql_name(owner), ", ".join(LEVELS[level][kind]), kind, sql_name(group))
+                   for kind in ("SCHEMA", "TABLE", "SEQUENCE"))
 
 
-def grant_on_existing_objects(socket: str, database: str, level: str, group: str) -> None:
+def existing_objects_sql(database: str, level: str, group: str) -> str:
     """In small transactions, so that the application's own DDL does not wait for long."""
     statements = "GRANT %s ON DATABASE %s TO %s;\n" % (", ".join(LEVELS[level]["DATABASE"]), sql_name(database), sql_name(group))
     for kind in ("SCHEMA", "TABLE", "SEQUENCE"):
         statements += OBJECTS_SQL + """SELECT 'GRANT %s ON %s ' || string_agg(name, ', ') || ' TO ' || %s
             FROM (SELECT name, row_number() OVER () / 200 AS batch FROM objects WHERE kind = '%s') AS numbered GROUP BY batch \\gexec
             """ % (", ".join(LEVELS[level][kind]), kind, sql_string(sql_name(group)), kind)
-    execute(socket, statements, database)
+    return statements
 
 
-def make_private(socket: str, database: str, owner: str) -> None:
+def levels_sql(database: str, applied: Items, wanted: Items) -> str:
+    """Grants to a group stay when its last user leaves, so they are made once."""
+    statements = ""
+    for level in LEVELS:
+        if level in wanted and applied.get(level) != wanted[level]:
+            statements += future_objects_sql(level, wanted["group:" + level], wanted[level])
+        if level in wanted and level not in applied:
+            statements += existing_objects_sql(database, level, wanted["group:" + level])
+    return statements
+
+
+def private_sql(database: str, owner: str) -> str:
     """Before PostgreSQL 15, and after an upgrade from there, every role may create objects in the schema public."""
-    execute(socket, """BEGIN;
+    return """BEGIN;
         GRANT CONNECT, TEMPORARY ON DATABASE {database} TO {owner};
         REVOKE CONNECT, TEMPORARY ON DATABASE {database} FROM PUBLIC;
         SELECT 'GRANT CREATE ON SCHEMA public TO ' || {owner_text}, 'REVOKE CREATE ON SCHEMA public FROM PUBLIC' FROM pg_namespace
             WHERE nspname = 'public' AND has_schema_privilege('public', oid, 'CREATE') \\gexec
-        COMMIT;""".format(database=sql_name(database), owner=sql_name(owner), owner_text=sql_string(sql_name(owner))), database)
+        COMMIT;""".format(database=sql_name(database), owner=sql_name(owner), owner_text=sql_string(sql_name(owner)))
 
 
 def lacks_privilege_sql(level: str, group: str) -> str:

@@ -22,28 +22,33 @@ def is_same(key: str, one: Optional[str], other: Optional[str]) -> bool:
     return one == other or (key[4:] in LIST_SETTINGS and one is not None and other is not None and list_of(one) == list_of(other))
 
 
-def item_sql(role: str, key: str, value: Optional[str]) -> str:
-    """None removes the item."""
+def item_sql(role: str, key: str, value: Optional[str], is_owner: bool = False) -> str:
+    """None removes the item. An owner loses only its password, because the jobs of TimescaleDB and pg_cron require LOGIN."""
     kind, _, subject = key.partition(":")
     alter = "ALTER ROLE " + sql_name(role)
     if kind == "login":
-        return alter + (" LOGIN" if value == "on" else " NOLOGIN PASSWORD NULL")
+        return alter + (" LOGIN" if value == "on" else " PASSWORD NULL" if is_owner else " NOLOGIN PASSWORD NULL")
     if kind == "limit":
         return "%s CONNECTION LIMIT %d" % (alter, int(value or -1))
     if kind == "member":
         return ("GRANT %s TO %s" if value else "REVOKE %s FROM %s") % (sql_name(subject), sql_name(role))
-    if kind == "role":
-        alter, subject = "%s IN DATABASE %s" % (alter, sql_name(subject)), "role"
-    name = sql_name(*subject.split("."))
+    return setting_sql(role, subject, "role", value) if kind == "role" else setting_sql(role, "", subject, value)
+
+
+def setting_sql(role: str, database: str, name: str, value: Optional[str]) -> str:
+    """For a role, a database or both. None resets it."""
+    subject = "ROLE " + sql_name(role) + (" IN DATABASE " + sql_name(database) if database else "") if role else "DATABASE " + sql_name(database)
     if value is None:
-        return "%s RESET %s" % (alter, name)
-    return "%s SET %s = %s" % (alter, name, ", ".join(map(sql_string, list_of(value) if subject in LIST_SETTINGS else [value])))
+        return "ALTER %s RESET %s" % (subject, sql_name(*name.split(".")))
+    return "ALTER %s SET %s = %s" % (subject, sql_name(*name.split(".")), ", ".join(map(sql_string, list_of(value) if name in LIST_SETTINGS else [value])))
 
 
 def change_role(role: str, entry: Dict[str, Any], actual: Items, wanted: Items) -> List[str]:
     """Updates the entry of the record. An item that is no longer wanted returns to its previous value, unless somebody has changed it since."""
     applied, previous = entry["items"], entry["previous"]
-    if "login" in applied:
+    if "owner" in applied and not wanted:  # a database's owner is only a user for the sake of its second login
+        wanted = {"login": "on", "owner": "on"}
+    elif "login" in applied:
         wanted = dict({"login": "off"}, **wanted)
     statements = []
     for key in sorted(set(applied) | set(wanted)):
@@ -52,7 +57,7 @@ def change_role(role: str, entry: Dict[str, Any], actual: Items, wanted: Items) 
         if key in wanted:
             if key not in applied and key in actual and key != "login":
                 previous[key] = actual[key]
-            statements.append(item_sql(role, key, wanted[key]))
+            statements.append(item_sql(role, key, wanted[key], "owner" in wanted))
             continue
         before = previous.pop(key, None)
         if is_same(key, actual.get(key), applied[key]):

@@ -2,13 +2,17 @@
 
 import contextlib
 import time
-from typing import Any, Dict
+from typing import Any, Dict, List
 
+from howdah.compare.data import relations_of
+from howdah.extract.comparison import DATA, Comparison
 from howdah.extract.order import EXTRACT
 from howdah.extract.transfer import Connection, require_load_space, transfer
 from howdah.process import Stop
+from howdah.server.connection import Database
+from howdah.server.loading import computing_settings, copy_sequences, refresh_views, unpin_sql
 from howdah.server.member import psql
-from howdah.server.sql import sql_name, sql_string
+from howdah.server.sql import sql_name, sql_string, tool_error
 
 INTERIM_DATABASE = "howdah_incomplete_recovery"
 
@@ -47,20 +51,48 @@ class RecoveredDatabase:
         timescaledb = self.source.column("SELECT extnamespace::regnamespace::text FROM pg_extension WHERE extname = 'timescaledb'")
         for schema in timescaledb:
             self.prepare_timescaledb(schema)
+        comparison = Comparison(self.source.socket)
+        comparison.read_data()
+        owner = self.source.column("SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()")[0]
+        pin, views = comparison.pin_sql(owner), [row for row in comparison.relations if row["kind"] == "m" and row["populated"]]
+        self.source.execute(pin + "".join("REFRESH MATERIALIZED VIEW %(name)s WITH NO DATA;\n" % view for view in views))
         # pg_restore --create keeps the encoding, locale, owner, privileges and settings, but also the name.
         other = Connection(self.source.socket, "template1" if self.source.database == "postgres" else "postgres")
         other.execute("ALTER DATABASE {0} IS_TEMPLATE false; ALTER DATABASE {0} RENAME TO {1}".format(sql_name(self.source.database), INTERIM_DATABASE))
         discard = "DROP DATABASE IF EXISTS %s WITH (FORCE)" % INTERIM_DATABASE
         live.execute(discard)  # a power failure can leave one
         try:
-            transfer(Connection(self.source.socket, INTERIM_DATABASE), ["--create"], live, ["--create"])
-            loaded = Connection(live.socket, INTERIM_DATABASE)
-            loaded.execute("".join("SELECT %s.timescaledb_post_restore();" % schema for schema in timescaledb))
+            source, loaded = Connection(self.source.socket, INTERIM_DATABASE), Connection(live.socket, INTERIM_DATABASE)
+            loaded.computing = computing_settings(comparison.settings_of(owner))
+            transfer(source, ["--create", "--section=pre-data"], live, ["--create"])
+            comparison.live.execute(pin, INTERIM_DATABASE)  # a dump does not have the functions of extensions
+            transfer(source, ["--section=data", "--section=post-data"], loaded)
             with contextlib.suppress(Stop):  # the database is complete without statistics
                 loaded.execute("ANALYZE")
+            self.complete(comparison, views)
+            loaded.execute("".join("SELECT %s.timescaledb_post_restore();" % schema for schema in timescaledb))
             self.give_new_name(live)
         finally:
             psql(live.socket, discard)
+
+    def complete(self, comparison: Comparison, views: List[Dict[str, Any]]) -> None:
+        """Adds what the dump does not have, and compares the result."""
+        loaded = Database(comparison.live, INTERIM_DATABASE)
+
+        def error_of(statements: str) -> str:
+            result = loaded.server.attempt(statements, loaded.name, None)
+            return tool_error(result.stderr) or "exit code %d" % result.returncode if result.returncode else ""
+
+        _, errors = refresh_views({view["name"]: (view["owner"], comparison.settings_of(view["owner"])) for view in views}, error_of, 1)
+        loaded.server.errors_of(["ANALYZE " + view["name"] for view in views], loaded.name)
+        loaded.server.execute(unpin_sql(), loaded.name)
+        with comparison.optional():
+            copy_sequences(comparison.restored._replace(name=INTERIM_DATABASE), loaded, only_extensions=True)
+            relations = relations_of(loaded)
+            comparison.compare_data(DATA.digests(loaded, DATA.queries(relations)), relations, [view["shown"] for view in views if view["name"] in errors])
+            comparison.compare_access(loaded.name)
+            comparison.compare_settings(loaded.name)
+        self.report["differences"] = comparison.report()
 
     @staticmethod
     def give_new_name(live: Connection) -> None:

@@ -24,11 +24,19 @@ WITH RECURSIVE edges AS (
 ), whole AS (
     SELECT classid, objid, objsubid FROM dropped GROUP BY 1, 2, 3 HAVING NOT bool_or(is_part)
 )
-SELECT classid::int8, concat_ws(' ', type, identity) AS object, coalesce(
+SELECT classid::int8, concat_ws(' ', type, identity) AS object, CASE type WHEN 'view' THEN (SELECT nspname || '.' || relname
+    FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = objid) ELSE '' END AS view, coalesce(
     (SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s;', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
      WHERE (tableoid, oid) = (classid, objid) AND contype = 'f'),
-    (SELECT format('BEGIN; CREATE VIEW %s%s AS%s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; COMMIT;', identity,
-                   ' WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid), relowner::regrole, {grantees}) FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement
+    (SELECT format('BEGIN; CREATE VIEW %s%s AS%s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; %6$sCOMMIT;', identity,
+                   ' WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid), relowner::regrole, {grantees}, array_to_string(ARRAY(
+        SELECT format('GRANT %s ON %s TO %s%s; ', string_agg(concat(privilege_type, ' (' || quote_ident(attname) || ')'), ', '), identity,
+                      CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
+        FROM (SELECT NULL, relacl UNION ALL SELECT attname, attacl FROM pg_attribute WHERE attrelid = objid) AS acls(attname, acl), aclexplode(acl)
+        WHERE grantee <> relowner AND (grantee = 0 OR {roles}::jsonb ? pg_get_userbyid(grantee)) GROUP BY grantee, is_grantable
+        UNION ALL SELECT pg_get_triggerdef(oid) || '; ' FROM pg_trigger WHERE tgrelid = objid
+        UNION ALL SELECT pg_get_ruledef(oid) || ' ' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''))
+     FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement
 FROM whole, pg_identify_object(classid, objid, objsubid)
 WHERE NOT (classid = 'pg_class'::regclass AND objid {family})
 ORDER BY objid, objsubid"""
@@ -54,10 +62,12 @@ def missing_dependents(source: Connection, family: str, live: Connection) -> Lis
     """Those that the running cluster lacks, oldest first. Views and foreign keys have the statement that creates them."""
     # Default privileges would open a view, and with it the table, to these roles.
     grantees = live.column("SELECT DISTINCT grantee::regrole::text FROM pg_default_acl, aclexplode(defaclacl) WHERE grantee NOT IN (0, defaclrole)")
-    dependents = source.rows(DEPENDENTS_SQL.format(family=family, grantees=sql_string(", ".join(["PUBLIC"] + grantees))))
+    dependents = source.rows(DEPENDENTS_SQL.format(family=family, grantees=sql_string(", ".join(["PUBLIC"] + grantees)),
+                                                   roles=sql_string(json.dumps(live.column("SELECT rolname FROM pg_roles"), ensure_ascii=False))))
     if not dependents:
         return []
     existing = set(live.column("SELECT concat_ws(' ', type, identity) FROM (SELECT DISTINCT classid, objid, objsubid FROM pg_depend "
                                "WHERE objid >= 16384 AND classid IN (%s)) objects, pg_identify_object(classid, objid, objsubid)"
                                % ", ".join({"%d::oid" % each["classid"] for each in dependents})))
-    return shortened([{"object": each["object"], "statement": each["statement"]} for each in dependents if each["object"] not in existing])
+    return shortened([{key: each[key] for key in ("object", "statement", "view") if key != "view" or each[key]} for each in dependents
+                      if each["object"] not in existing])

@@ -61,7 +61,7 @@ def extract(socket: str) -> Dict[str, Any]:
     if EXTRACT.mode == "load":
         subject.load(checked_leader())
     else:
-        subject.report.update(dump_to_file(source, subject.selection() if isinstance(subject, RecoveredTable) else []))
+        subject.report.update(dump_to_file(source, subject.dump_selection() if isinstance(subject, RecoveredTable) else []))
     for names in subject.report.values():
         if isinstance(names, list) and len(names) > MOST_NAMES and isinstance(names[0], str):
             names[MOST_NAMES:] = ["(+%d)" % (len(names) - MOST_NAMES)]

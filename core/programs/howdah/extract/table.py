@@ -4,10 +4,15 @@ import contextlib
 import itertools
 from typing import Any, Dict, List, Set, Tuple
 
+from howdah.compare.data import PLANNING_SQL, digests_in
+from howdah.extract.comparison import Comparison
 from howdah.extract.dependents import missing_dependents
+from howdah.extract.large_objects import LargeObjects, is_one_of
 from howdah.extract.order import EXTRACT
-from howdah.extract.transfer import Connection, require_load_space, transfer
+from howdah.extract.transfer import Connection, require_load_space, transfer, transfer_in_transaction
 from howdah.process import Stop
+from howdah.server.connection import TEXT_FORM
+from howdah.server.loading import computing_settings, set_sql, unpin_sql
 from howdah.server.member import psql
 from howdah.server.sql import sql_name, sql_string
 
@@ -84,6 +89,9 @@ class RecoveredTable:
     def selection(self) -> List[str]:
         return ["--no-publications"] + ["--table=" + sql_name(row["nspname"], row["relname"]) for row in self.source.rows(
             "SELECT nspname, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid " + self.family)]
+
+    def dump_selection(self) -> List[str]:
+        return self.selection() + ["--blobs"] * bool(LargeObjects(self.source, self.family).oids)
 
     def run_generated(self, query: str) -> None:
         self.source.execute(";\n".join(self.source.column(query)))
@@ -180,20 +188,51 @@ class RecoveredTable:
             except Stop:
                 self.report["missing"].append(each)
 
-    def transfer_as_new_role(self, target: Connection) -> None:
-        """A table gets the default privileges of the role that creates it, in addition to those in the dump. A new role has none."""
+    def transfer_as_new_role(self, target: Connection, comparison: Comparison) -> None:
+        """A table gets the default privileges of the role that creates it, in addition to those in the dump. A new role has none.
+
+        No other session sees the pinned functions, or changes the rows before they are compared."""
+        owner = self.source.column("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = %d" % self.oid)[0]
+        unnoticed = "SET session_replication_role = replica;\n%sRESET session_replication_role;\n"  # by event triggers
+        before = unnoticed % comparison.pin_sql(owner, self.family) + set_sql(computing_settings(comparison.settings_of(owner)))
+        before += "SET ROLE %s;\n" % LOADING_ROLE
+        after = set_sql(TEXT_FORM) + PLANNING_SQL + "".join(comparison.queries.values()) + "SET search_path = pg_catalog;" + unnoticed % unpin_sql()
         discard = "DROP ROLE IF EXISTS " + LOADING_ROLE
         target.execute("%s; CREATE ROLE %s SUPERUSER NOLOGIN" % (discard, LOADING_ROLE))  # a power failure can leave one
         try:
-            transfer(self.source, self.selection(), target, ["--single-transaction", "--role=" + LOADING_ROLE])
+            output = transfer_in_transaction(self.source, self.selection(), target, before, after)
         finally:
             psql(target.socket, "REASSIGN OWNED BY %s TO postgres; %s" % (LOADING_ROLE, discard), target.database)
+        comparison.compare_data(digests_in(list(comparison.queries), output), [], [])
+
+    def transfer_with_large_objects(self, target: Connection, comparison: Comparison) -> None:
+        """A dump of them has transactions of its own."""
+        large = LargeObjects(self.source, self.family)
+        self.report.update(renumbered=large.make_way(target), large_objects=len(large.oids))
+        comparison.read_data([each["oid"] for each in self.named_objects()], is_one_of(large.oids))
+        try:
+            if large.oids:
+                transfer(self.source, ["--blobs", "--table=" + sql_name(*self.new), "--exclude-table=" + sql_name(*self.new)], target)
+            self.transfer_as_new_role(target, comparison)
+        except BaseException:
+            psql(target.socket, large.removal_sql(), target.database)
+            raise
+
+    def compare_access(self, comparison: Comparison, original: Dict[int, str]) -> None:
+        """Including the views that the suggested statements create."""
+        names = {kind + "%(nspname)s.%(name)s" % each: kind + original[each["oid"]] for each in self.named_objects() for kind in ("TABLE ", "SEQUENCE ")}
+        views = [each for each in self.report["missing"] if each.get("view") and each["statement"] and self.new == self.old]
+        names.update(("TABLE " + each["view"], "TABLE " + each["view"]) for each in views)
+        with comparison.optional():
+            comparison.compare_access(EXTRACT.database, names, "\n".join(each["statement"][len("BEGIN;"):-len("COMMIT;")] for each in views))
+        self.report["differences"] = comparison.report()
 
     def load(self, live: Connection) -> None:
         target = Connection(live.socket, EXTRACT.database)
         require_load_space(live, self.source.sizes(self.family))
         self.report["missing"] = missing_dependents(self.source, self.family, target)
-        keys = self.foreign_keys()
+        keys, comparison = self.foreign_keys(), Comparison(self.source.socket)
+        original = {each["oid"]: "%(nspname)s.%(name)s" % each for each in self.named_objects()}
         self.detach()
         self.rename(names_in_use(target))
         refuse_published(target, [each["nspname"] for each in self.named_objects() if each["kind"] == "TABLE"])
@@ -202,9 +241,10 @@ class RecoveredTable:
         if self.new != self.old:
             self.remove_triggers()
             self.report["omitted"] += [key["name"] for key in keys]
-        self.transfer_as_new_role(target)
+        self.transfer_with_large_objects(target, comparison)
         self.add_statistics_objects(target)
         if self.new == self.old:
             self.add_foreign_keys(target, keys)
+        self.compare_access(comparison, original)
         with contextlib.suppress(Stop):  # the table is complete without statistics
             target.execute("ANALYZE " + sql_name(*self.new))

@@ -1,12 +1,14 @@
 """Connections to the restored and the running server, and pg_dump and pg_restore between them."""
 
+import contextlib
 import json
 import os
 import re
 import subprocess
 import tempfile
-from typing import Any, Dict, List, Optional
+from typing import IO, Any, Dict, List, Optional, cast
 
+from howdah.compare.data import PLANNING_SQL
 from howdah.extract.order import EXTRACT
 from howdah.process import Stop
 from howdah.server.member import MEMBER, program, psql, session
@@ -22,6 +24,7 @@ class Connection:
     def __init__(self, socket: str, database: str) -> None:
         self.socket = socket
         self.database = database
+        self.computing: Dict[str, str] = {}  # the settings with which a load computes values
         # In the restored data, the application's event triggers must not block or react to the renaming.
         self.settings = "SET client_encoding = 'UTF8'; " + ("" if socket == MEMBER.live_socket else "SET session_replication_role = replica; ")
 
@@ -41,7 +44,7 @@ class Connection:
         return bool(self.rows("SELECT oid FROM pg_database WHERE datname = " + sql_string(name)))
 
     def count_rows(self, tables: List[str]) -> int:
-        return sum(map(int, self.execute("".join("SELECT count(*) FROM %s;" % table for table in tables)).split("\0")[:-1]))
+        return sum(map(int, self.execute(PLANNING_SQL + "".join("SELECT count(*) FROM %s;" % table for table in tables)).split("\0")[:-1]))
 
     def sizes(self, condition: str) -> Dict[str, int]:
         """Bytes by tablespace, of the tables that meet the condition and their indexes."""
@@ -70,8 +73,10 @@ class Connection:
         argv = [program(tool), "-w", "-d", database, *options]
         # The names are in UTF-8. Otherwise the data keeps its encoding, because a database in SQL_ASCII can hold any bytes.
         encoding = {"PGCLIENTENCODING": "UTF8"} if re.search("[^ -~]", "".join(options)) else {}
+        # A session does not start with a text search configuration that is missing.
+        settings = {name: re.sub(r"([\\ ])", r"\\\1", value) for name, value in self.computing.items() if name != "default_text_search_config"}
         return subprocess.Popen([word.encode("utf-8", "surrogateescape") for word in argv], **streams,
-                                env=dict(os.environ, LC_ALL="C", **session(self.socket), **encoding))
+                                env=dict(os.environ, LC_ALL="C", **session(self.socket, lc_monetary="C", array_nulls="on", **settings), **encoding))
 
 
 def spare_bytes(folder: str) -> int:
@@ -135,12 +140,43 @@ def transfer(source: Connection, selection: List[str], target: Optional[Connecti
             if dump.stdout:
                 dump.stdout.close()  # pg_dump ends when pg_restore does
             await_tools(processes, folders)
-        if processes[-1].returncode != 0:
-            errors.seek(0)
-            text = errors.read().decode("utf-8", "replace")
-            print(text, end="")
-            # pg_restore runs with an empty search path, in which a function does not find what it names without a schema.
-            caller = re.search(r'(?s)does not exist.*?CONTEXT: +(?:PL/pgSQL function ([^\n]*?) line|SQL function "([^\n]*?)")', text)
-            if caller:
-                raise Stop("extract-search-path", "%s: %s" % (caller.group(1) or caller.group(2), tool_error(text)))
-            raise Stop("extract-failed", tool_error(text) or "exit code %d" % processes[-1].returncode)
+        require_success(processes[-1:], errors)
+
+
+def transfer_in_transaction(source: Connection, selection: List[str], target: Connection, before: str, after: str) -> str:
+    """Loads the dump between the statements, and commits only if it is complete. Returns the output of `after`."""
+    folders = list(live_folders(target).values())
+    with tempfile.TemporaryFile() as errors, tempfile.TemporaryFile() as output:
+        load = target.start("psql", ["-XAtq", "-v", "ON_ERROR_STOP=1"], stdin=subprocess.PIPE, stdout=output, stderr=errors)
+        processes, pipe = [load], cast(IO[bytes], load.stdin)
+        try:
+            with contextlib.suppress(BrokenPipeError), open(os.dup(pipe.fileno()), "wb") as script:
+                script.write(("\\o /dev/null\nBEGIN; SET client_encoding = 'UTF8'; SET search_path = pg_catalog; SET standard_conforming_strings = on;\n"
+                              + before).encode("utf-8"))
+                script.flush()
+                processes.append(source.start("pg_dump", ["--strict-names", "--no-subscriptions", *selection], stdout=pipe, stderr=errors))
+                await_tools(processes[1:], folders)
+                if processes[1].returncode == 0:
+                    script.write(("SET client_encoding = 'UTF8';\n\\o\n" + after + "COMMIT;\n").encode("utf-8"))
+            pipe.close()
+            await_tools([load], folders)
+        finally:
+            load.terminate()
+            load.wait()
+        require_success(processes, errors)
+        output.seek(0)
+        return output.read().decode("utf-8", "replace")
+
+
+def require_success(processes: List["subprocess.Popen[bytes]"], errors: IO[bytes]) -> None:
+    code = next((process.returncode for process in processes if process.returncode != 0), 0)
+    if code == 0:
+        return
+    errors.seek(0)
+    text = errors.read().decode("utf-8", "replace")
+    print(text, end="")
+    # A function can need another search path than the one that it is pinned to.
+    caller = re.search(r'(?s)does not exist.*?CONTEXT: +(?:PL/pgSQL function ([^\n]*?) line|SQL function "([^\n]*?)")', text)
+    if caller:
+        raise Stop("extract-search-path", "%s: %s" % (caller.group(1) or caller.group(2), tool_error(text)))
+    raise Stop("extract-failed", tool_error(text) or "exit code %d" % code)

@@ -3,11 +3,9 @@
 import json
 from typing import Dict, Iterable, List
 
-from howdah.migrate.servers import Row, Server
-from howdah.server.sql import sql_name, sql_string
-
-NOT_OF_EXTENSION = "NOT EXISTS (SELECT FROM pg_depend WHERE classid = '%s'::regclass AND objid = %s AND deptype = 'e')"
-USER_SCHEMA = "nspname !~ '^(pg_|information_schema$)'"
+from howdah.compare.data import NOT_OF_EXTENSION, USER_SCHEMA, relations_of
+from howdah.server.connection import Database, Row, Server
+from howdah.server.sql import sql_string
 
 DATABASES_SQL = """SELECT datname AS name, d.oid::bigint, pg_get_userbyid(datdba) AS owner, pg_encoding_to_char(encoding) AS encoding,
     datcollate AS collate, datctype AS ctype, datconnlimit AS limit, datallowconn AND NOT datistemplate AND datconnlimit <> -2 AS usable,
@@ -19,22 +17,6 @@ DATABASES_SQL = """SELECT datname AS name, d.oid::bigint, pg_get_userbyid(datdba
     (SELECT coalesce(json_agg(json_build_object('role', CASE WHEN setrole <> 0 THEN pg_get_userbyid(setrole) END, 'entry', entry)), '[]')
         FROM pg_db_role_setting, unnest(setconfig) AS entry WHERE setdatabase = d.oid) AS settings
 FROM pg_database d, to_jsonb(d) AS more"""
-
-# `condition` selects the user's rows of a table that belongs to an extension. A deferrable key or a generated column cannot identify a replicated row.
-RELATIONS_SQL = """SELECT nspname AS schema, relname, relkind AS kind, relpersistence = 'p' AS logged, relispopulated AS populated, condition,
-    CASE WHEN relkind <> 'S' THEN pg_table_size(c.oid) ELSE 0 END AS bytes, pg_has_role(relowner, 'USAGE') AS owned,
-    has_schema_privilege(n.oid, 'USAGE') AND has_table_privilege(c.oid, 'SELECT') AND NOT row_security_active(c.oid) AS readable,
-    relreplident = 'f' AND generated = '{}' AS full_identity, EXISTS (SELECT FROM pg_index WHERE indrelid = c.oid AND indisvalid AND indimmediate
-        AND CASE relreplident WHEN 'd' THEN indisprimary WHEN 'i' THEN indisreplident END AND NOT indkey::int2[] && generated) AS has_key,
-    relforcerowsecurity AS forces_policies, to_jsonb(c) -> 'relhasoids' AS has_oids,
-    c.oid IN (SELECT confrelid FROM pg_constraint) AS referenced,
-    (SELECT coalesce(json_agg(json_build_object('name', attname, 'float', atttypid IN (700, 701)) ORDER BY attname::text COLLATE "C"), '[]')
-        FROM pg_attribute a WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped AND attnum <> ALL (generated)) AS columns
-FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
-    CROSS JOIN LATERAL (SELECT coalesce(array_agg(attnum), '{}') FROM pg_attribute a WHERE attrelid = c.oid AND to_jsonb(a) ->> 'attgenerated' <> '') AS g(generated)
-    LEFT JOIN (SELECT unnest(extconfig) AS relation, unnest(extcondition) AS condition FROM pg_extension) AS config ON relation = c.oid
-WHERE relkind IN ('r', 'm', 'S') AND relpersistence <> 't' AND %s AND (relation IS NOT NULL OR %s) ORDER BY c.oid""" % (
-    USER_SCHEMA, NOT_OF_EXTENSION % ("pg_class", "c.oid"))
 
 USER_OBJECTS_SQL = """SELECT c.oid::regclass::text FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
     WHERE relkind IN ('r', 'p', 'm', 'v', 'f', 'S') AND {0} AND {1}
@@ -54,21 +36,11 @@ def databases_of(server: Server) -> Dict[str, Row]:
     return {row["name"]: row for row in server.rows(DATABASES_SQL)}
 
 
-def relations_of(server: Server, database: str) -> List[Row]:
-    """Tables, materialized views and sequences, in the order of their creation. `name` is quoted in the same way for every version."""
-    return [dict(row, name=sql_name(row["schema"], row["relname"]), shown="%s.%s" % (row["schema"], row["relname"]))
-            for row in server.rows(RELATIONS_SQL, database)]
-
-
-def user_tables(relations: List[Row]) -> List[Row]:
-    return [row for row in relations if row["kind"] == "r" and row["condition"] is None]
-
-
 def user_objects(server: Server, database: str) -> List[str]:
     """A few of them, or the tables of extensions that have rows of the user. TimescaleDB fills its own, but a hypertable is found anyway."""
     return server.column(USER_OBJECTS_SQL, database) or [
-        row["shown"] for row in relations_of(server, database) if row["kind"] == "r" and row["readable"] and not row["schema"].startswith("_timescaledb")
-        and server.value("EXISTS (SELECT FROM %s %s)" % (row["name"], row["condition"] or ""), database)]
+        row["shown"] for row in relations_of(Database(server, database)) if row["kind"] == "r" and row["dumped"] and row["readable"]
+        and not row["schema"].startswith("_timescaledb") and server.value("EXISTS (SELECT FROM %s %s)" % (row["name"], row["condition"] or ""), database)]
 
 
 def extensions_of(server: Server, database: str) -> Dict[str, Row]:

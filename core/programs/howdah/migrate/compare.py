@@ -1,70 +1,84 @@
-"""Compares a database with its copy. Each server computes the number of rows of each table, and a sum of their 64-bit hashes."""
+"""Compares the data of a database with its copy."""
 
 import concurrent.futures
 import time
 from typing import Dict, List
 
-from howdah.migrate.catalog import relations_of, user_tables
+from howdah.compare.data import LARGE_OBJECTS, PLANNING_SQL, DataComparison, Digests, by_size, data_changes, of_extension, relations_of, user_tables
 from howdah.migrate.order import MIGRATE, REQUEST, copy_name
-from howdah.migrate.remainder import sequence_values
-from howdah.migrate.servers import SOURCE, TARGET, Row, Server
-from howdah.process import Stop
+from howdah.migrate.origin import Origin
+from howdah.migrate.servers import SOURCE, TARGET
+from howdah.server.connection import Database, Row
+from howdah.server.loading import computing_settings, search_path_of, set_sql
 from howdah.server.sql import sql_name
 
-LARGE_OBJECTS = "large objects"
-LARGE_OBJECTS_SQL = """WITH RECURSIVE pieces(object, owner, piece, size, hash) AS (
-    SELECT oid, pg_get_userbyid(lomowner), -1::bigint, 1 << 24, ''::bytea FROM pg_largeobject_metadata
-    UNION ALL SELECT object, owner, piece + 1, length(content), sha256(content) FROM pieces, lo_get(object, (piece + 1) << 24, 1 << 24) AS content
-    WHERE size = 1 << 24)
-SELECT count(*) FILTER (WHERE piece = 0), sum(hashtextextended(pieces::text COLLATE "C", 0)) FROM pieces;
-"""
+Found = Dict[str, List[str]]  # objects, by the kind of their difference
+
+COMPUTED_SQL = """SELECT nspname || '.' || relname || '.' || attname AS shown, format('SELECT EXISTS (SELECT FROM ONLY %s WHERE %I::text IS DISTINCT FROM '
+    '(%s)::%s::text)', attrelid::regclass, attname, pg_get_expr(adbin, adrelid), format_type(atttypid, atttypmod)) AS query
+FROM pg_attribute a JOIN pg_attrdef ON (adrelid, adnum) = (attrelid, attnum) JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
+WHERE to_jsonb(a) ->> 'attgenerated' = 's' AND relkind = 'r' AND relpersistence <> 't'
+    AND EXISTS (SELECT FROM regexp_matches(adbin::text, 'funcid (\\d+)', 'g') AS called WHERE called[1]::bigint >= 16384)"""
 
 
-def by_size(tables: List[Row]) -> List[Row]:
-    return sorted(tables, key=lambda table: -int(table["bytes"]))
+def comparison() -> DataComparison:
+    return DataComparison(MIGRATE.compare_rows, SOURCE.version, REQUEST["jobs"])
 
 
-def table_sql(table: Row, sample: str = "") -> str:
-    """PostgreSQL 11 prints floats in another way than later versions, unless both round them to 15 digits. Plain floats are compared bit by bit."""
-    columns = [("CASE WHEN {0} = 'NaN' THEN '' ELSE float8send({0}) END" if column["float"] and SOURCE.version < 12 else "{0}").format(sql_name(column["name"]))
-               for column in table["columns"]]
-    hashes = 'sum(hashtextextended(ROW(%s)::text COLLATE "C", 0))' % ", ".join(columns) if MIGRATE.compare_rows else "0"
-    return "SELECT count(*), %s FROM ONLY %s %s;\n" % (hashes, table["name"], sample)
+class Data:
+    """`only_extensions` leaves out what the source's writers still change."""
+
+    def __init__(self, database: str, only_extensions: bool = False) -> None:
+        sides = [Database(SOURCE, database), Database(TARGET, copy_name(database))]
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            self.relations, own = ([row for row in rows if not only_extensions or (of_extension(row) and row["kind"] == "r")]
+                                   for rows in pool.map(relations_of, sides))
+            queries = [comparison().queries(rows, "false" if only_extensions else "true") for rows in (self.relations, own)]
+            self.source, self.copy = pool.map(comparison().digests, sides, queries)
+        self.found: Found = {}
+        for kind, shown in data_changes(own + self.relations, self.source, self.copy):
+            self.found.setdefault(kind, []).append(shown)
+        for row in [row for row in self.relations if row["shown"] in self.found.get("data", [])][:100]:
+            print("%s: %s on the source, %s in the copy" % (row["shown"], first_of(self.source, row), first_of(self.copy, row)))
+
+    def counts(self) -> Dict[str, int]:
+        rows = [int(self.source[table["name"]][0]) for table in user_tables(self.relations) if table["name"] in self.source]
+        return {"tables": len(rows), "rows": sum(rows), "sequences": sum(row["kind"] == "S" and row["name"] in self.source for row in self.relations),
+                "large_objects": int(self.source[LARGE_OBJECTS][0])}
 
 
-def digests(server: Server, database: str) -> Dict[str, str]:
-    relations = relations_of(server, database)
-    queries = {"table " + table["name"]: table_sql(table) for table in by_size(user_tables(relations))}
-    queries.update({"sequence " + row["name"]: sequence_values([row["name"]]) for row in relations if row["kind"] == "S" and row["condition"] is None})
-    queries[LARGE_OBJECTS] = LARGE_OBJECTS_SQL if MIGRATE.compare_rows else "SELECT count(*), 0 FROM pg_largeobject_metadata;\n"
-
-    def run(names: List[str]) -> List[str]:
-        return server.execute("SET extra_float_digits = 0;\n" * (SOURCE.version < 12) + "".join(queries[name] for name in names), database, None).split("\n")
-
-    shares = [list(queries)[start::REQUEST["jobs"]] for start in range(min(REQUEST["jobs"], len(queries)))]
-    with concurrent.futures.ThreadPoolExecutor(len(shares)) as pool:
-        return {name: value for names, values in zip(shares, pool.map(run, shares)) for name, value in zip(names, values)}
+def first_of(digests: Digests, relation: Row) -> str:
+    return digests.get(relation["name"], ["absent"])[0]
 
 
-def compare(database: str) -> Dict[str, int]:
-    """Returns what was compared."""
-    with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        source, copy = pool.map(digests, [SOURCE, TARGET], [database, copy_name(database)])
-    differing = sorted(name for name in set(source) | set(copy) if source.get(name) != copy.get(name))
-    for name in differing[:100]:
-        print("%s: %s on the source, %s in the copy" % (name, *(side.get(name, "absent").split("|")[0] for side in (source, copy))))
-    if differing:
-        raise Stop("migration-differs", "%s: %s%s" % (database, ", ".join(differing[:5]), ", ..." * (len(differing) > 5)))
-    rows = [int(value.split("|")[0]) for name, value in source.items() if name.startswith("table ")]
-    return {"tables": len(rows), "rows": sum(rows), "sequences": len(source) - len(rows) - 1, "large_objects": int(source[LARGE_OBJECTS].split("|")[0])}
+def stale_columns(origin: Origin) -> List[str]:
+    """Generated columns that the copy computes otherwise. Their function or the writers' settings have changed, which the source shows for
+    all rows. Or the cluster's version computes other values, which shows in a sample of the rows that both sides have."""
+    settings = origin.writing_settings()
+    session = set_sql(dict(computing_settings(settings), search_path=search_path_of(settings, origin.like["owner"])))
+    found = {row["shown"] for row in SOURCE.rows(COMPUTED_SQL, origin.name) if SOURCE.attempt(session + row["query"], origin.name, None).stdout.strip() == "t"}
+    for table in (table for table in user_tables(relations_of(origin.database)) if table["computed"]):
+        query = "SELECT md5(ROW(%s)::text), %s FROM ONLY %s LIMIT 10000" % (", ".join(sql_name(column["name"]) for column in table["columns"]), ", ".join(
+            "md5(%s::text)" % sql_name(name) for name in table["computed"]), table["name"])
+        old, new = ({line[:32]: line.split("|")[1:] for line in server.attempt(PLANNING_SQL + query, name).stdout.splitlines()}
+                    for server, name in [(SOURCE, origin.name), (TARGET, copy_name(origin.name))])
+        found.update("%s.%s" % (table["shown"], name) for key in old.keys() & new.keys()
+                     for name, one, other in zip(table["computed"], old[key], new[key]) if one != other)
+    return sorted(found)
+
+
+def require_comparable(database: str) -> None:
+    """Plans the comparison's queries, which would otherwise fail only after the lockout."""
+    relations = [row for row in relations_of(Database(SOURCE, database)) if row["kind"] != "S"]
+    SOURCE.execute(PLANNING_SQL + "".join("EXPLAIN " + query for query in comparison().queries(relations).values()), database)
 
 
 def comparison_seconds(database: str) -> float:
     """An estimate, from about 50 MB of the source's largest table."""
-    tables = user_tables(relations_of(SOURCE, database))
-    largest = next((table for table in by_size(tables) if table["bytes"]), None)
+    relations = [row for row in relations_of(Database(SOURCE, database)) if row["readable"] and not of_extension(row)]
+    largest = next((table for table in by_size(relations) if table["bytes"] and table["populated"]), None)
     if not largest:
         return 0
     sampled, began = min(largest["bytes"], 50e6), time.monotonic()
-    SOURCE.execute(table_sql(largest, "TABLESAMPLE SYSTEM (%f)" % (100 * sampled / largest["bytes"])), database)
-    return float((time.monotonic() - began) * sum(table["bytes"] for table in tables) / max(sampled, 5e6))
+    SOURCE.execute(PLANNING_SQL + comparison().query(largest, "TABLESAMPLE SYSTEM (%f)" % (100 * sampled / largest["bytes"])), database)
+    return float((time.monotonic() - began) * sum(table["bytes"] for table in relations) / max(sampled, 5e6))

@@ -8,14 +8,13 @@ import subprocess
 import tempfile
 from typing import Callable, Iterator, List, Optional, Tuple
 
-from howdah.migrate.catalog import extensions_of, missing_tablespaces
 from howdah.migrate.order import REQUEST
-from howdah.migrate.servers import SOURCE, TARGET, Server
+from howdah.migrate.servers import SOURCE
 from howdah.process import Stop, output_of, run
+from howdah.server.connection import Server
 from howdah.server.member import MEMBER, program
 from howdah.server.sandbox import as_root
 from howdah.server.space import reserve_of
-from howdah.server.sql import sql_string
 
 
 def spare_space(folder: str) -> int:
@@ -54,10 +53,12 @@ def new_archive(purpose: str = "dump") -> Iterator[str]:
         remove_archive(path)
 
 
-def attempt_tool(server: Server, tool: str, database: str, options: List[str], tick: Optional[Callable[[], None]] = None) -> Tuple[int, str]:
+def attempt_tool(server: Server, tool: str, database: str, options: List[str], tick: Optional[Callable[[], None]] = None, stdin: str = "") -> Tuple[int, str]:
     """Returns its exit code and its messages. It is terminated before it fills a disk; the unit's time limit bounds the wait."""
-    with tempfile.TemporaryFile() as errors:
-        process = server.start(tool, database, options, stdin=subprocess.DEVNULL, stdout=errors, stderr=errors)
+    with tempfile.TemporaryFile() as errors, tempfile.TemporaryFile() as given:
+        given.write(stdin.encode("utf-8"))
+        given.seek(0)
+        process = server.start(tool, database, options, stdin=given, stdout=errors, stderr=errors)
         try:
             while process.poll() is None:
                 require_spare_space()
@@ -85,31 +86,15 @@ def dump(database: str, archive: str, options: List[str], tick: Optional[Callabl
                                            "--lock-wait-timeout=60s", *options], tick)
 
 
-def entries_of(archive: str, pattern: str, matching: bool = True) -> List[str]:
-    """The option of pg_restore that selects entries by their type and name."""
-    lines = output_of(run([program("pg_restore"), "--list", archive])).split("\n")
+def entries_of(archive: str, *options: str) -> List[str]:
+    return [line for line in output_of(run([program("pg_restore"), "--list", *options, archive])).split("\n") if re.match(r"\d+; \d+ \d+ ", line)]
+
+
+def selection(archive: str, entries: List[str]) -> str:
+    """The option of pg_restore that restores these."""
     with open(archive + "/selection", "w", encoding="utf-8", errors="surrogateescape") as file:
-        file.writelines(line + "\n" for line in lines if bool(re.match(r"\d+; \d+ \d+ (?:%s)" % pattern, line)) == matching)
-    return ["--use-list=" + file.name]
-
-
-def prepare_extensions(database: str, copy: str, archive: str, options: List[str]) -> List[str]:
-    """Creates what the dump's own CREATE EXTENSION would get wrong. Returns the options with which to restore the rest."""
-    extensions, statements = extensions_of(SOURCE, database), ""
-    if "timescaledb" in extensions:
-        statements += "CREATE EXTENSION timescaledb SCHEMA {0} VERSION {1}; SELECT {0}.timescaledb_pre_restore();".format(
-            extensions["timescaledb"]["schema"], sql_string(extensions["timescaledb"]["version"]))
-    if extensions.get("postgis", {}).get("version", "").startswith("2.") and SOURCE.value(
-            "EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid JOIN pg_class c ON c.oid = attrelid "
-            "WHERE typname = 'raster' AND relkind = 'r')", database):
-        statements += "CREATE EXTENSION postgis_raster SCHEMA %s CASCADE;" % extensions["postgis"]["schema"]
-    options = options + ["--no-tablespaces"] * bool(missing_tablespaces(SOURCE, TARGET))
-    if statements:
-        run_tool(TARGET, "pg_restore", copy, [*options, *entries_of(archive, "SCHEMA "), archive])
-        TARGET.execute(statements, copy)
-        options += entries_of(archive, "SCHEMA ", False)
-    # TimescaleDB's catalog cannot be restored in parallel.
-    return options + ["--jobs=%d" % (1 if "timescaledb" in extensions else REQUEST["jobs"]), archive]
+        file.writelines(line + "\n" for line in entries)
+    return "--use-list=" + file.name
 
 
 def schema_in(archive: str) -> str:

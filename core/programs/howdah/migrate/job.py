@@ -8,8 +8,8 @@ from typing import Iterator
 
 from howdah.migrate.order import own_file
 from howdah.migrate.record import load_record, save_record
-from howdah.migrate.servers import Row
 from howdah.process import Stop
+from howdah.server.connection import Row
 
 
 def print_result(result: Row) -> None:
@@ -17,10 +17,10 @@ def print_result(result: Row) -> None:
 
 
 @contextlib.contextmanager
-def only_job() -> Iterator[None]:
-    """The fact script holds the lock for a moment, to see whether a job is running. Monitor shows the error of the last one."""
+def exclusively() -> Iterator[None]:
+    """A preview that was canceled can still have the lock. The fact script holds it for a moment, to see whether a job is running."""
     with open(own_file("lock"), "w") as lock:
-        for attempts_left in reversed(range(50)):
+        for attempts_left in reversed(range(300)):
             with contextlib.suppress(BlockingIOError):
                 fcntl.flock(lock, fcntl.LOCK_EX | fcntl.LOCK_NB)
                 break
@@ -28,6 +28,13 @@ def only_job() -> Iterator[None]:
                 raise Stop("migration-failed", "another step of the migration is running")
             time.sleep(0.1)
         load_record()
+        yield
+
+
+@contextlib.contextmanager
+def only_job() -> Iterator[None]:
+    """Monitor shows the error of the last one."""
+    with exclusively():
         save_record(error="")
         try:
             yield

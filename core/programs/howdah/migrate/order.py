@@ -2,10 +2,11 @@
 
 import json
 import os
-from typing import Any, Dict
+from typing import Any, Dict, List
 
 from howdah.order import Order
 from howdah.process import write_synced
+from howdah.server.sql import conninfo_word
 
 
 class MigrateOrder(Order):
@@ -14,16 +15,15 @@ class MigrateOrder(Order):
     compare_rows: bool = True  # otherwise only their number
     writers_stopped: bool = False
     without_source: bool = False
+    accepted: List[str] = []  # the IDs of differences
+    private: bool = False  # the project's private_databases
+    access_file: str = ""  # what the last deployment has declared
 
 
 MIGRATE = MigrateOrder()
 # id, source (for people), conninfo, default_database, online, jobs, prefix (of slots, publications and subscriptions), and databases:
-# the new name of each.
+# the new name of each. A request of this release also has owner (that the DBA has chosen), and owners: that of each database of the project.
 REQUEST: Dict[str, Any] = {}
-
-
-def conninfo_word(key: str, value: str) -> str:
-    return " %s='%s'" % (key, value.replace("\\", "\\\\").replace("'", "\\'"))
 
 
 def own_file(name: str) -> str:
@@ -59,3 +59,7 @@ def read_request() -> None:
 def copy_name(database: str) -> str:
     """The copy has this name until the cutover, so that no application mistakes it for the database."""
     return str(REQUEST["databases"][database]).encode("utf-8")[:53].decode("utf-8", "ignore") + "_migration"
+
+
+def trial_name() -> str:
+    return str(REQUEST["prefix"]) + "_trial"

@@ -3,17 +3,23 @@ sequences, large objects and materialized views."""
 
 import concurrent.futures
 import subprocess
-from typing import List
+from typing import Dict
 
-from howdah.migrate.catalog import relations_of
-from howdah.migrate.dump import dump, entries_of, new_archive, run_tool
+from howdah.compare.data import relations_of
+from howdah.migrate.compare import Found
+from howdah.migrate.dump import dump, entries_of, new_archive, run_tool, selection
 from howdah.migrate.order import REQUEST, copy_name
+from howdah.migrate.origin import Origin
+from howdah.migrate.ownership import change_owner
 from howdah.migrate.replication import published_tables
-from howdah.migrate.servers import PSQL, SOURCE, TARGET, Row
+from howdah.migrate.restore import is_entry, refresh
+from howdah.migrate.servers import SOURCE, TARGET
+from howdah.server.connection import PSQL, Database, Row
+from howdah.server.loading import computing_settings, copy_sequences, set_sql
 from howdah.server.sql import sql_name, sql_string
 
 
-def copy_table(database: str, table: Row, own: Row, encoding: str) -> None:
+def copy_table(database: str, table: Row, own: Row, encoding: str, settings: Dict[str, str]) -> None:
     """`own` describes the table in the copy. A newer extension may have rows of its own that were the user's before."""
     columns, name = ", ".join(sql_name(column["name"]) for column in table["columns"]), table["name"]
     into, before, after = name, ("DELETE FROM ONLY " if own["referenced"] else "TRUNCATE ONLY ") + name, ""
@@ -21,10 +27,11 @@ def copy_table(database: str, table: Row, own: Row, encoding: str) -> None:
         into = "pg_temp.incoming"
         before = "DELETE FROM %s %s; CREATE TEMPORARY TABLE incoming AS SELECT %s FROM %s LIMIT 0" % (name, own["condition"], columns, name)
         after = "INSERT INTO %s (%s) SELECT * FROM %s ON CONFLICT DO NOTHING" % (name, columns, into)
+    rows = "%s (%s)" % (name, columns) if columns and not table["condition"] else "(SELECT %s FROM ONLY %s %s)" % (columns, name, table["condition"] or "")
     form = " (ENCODING %s)" % sql_string(encoding)
-    reading = SOURCE.start("psql", database, PSQL + ["-c", "COPY (SELECT %s FROM ONLY %s %s) TO STDOUT%s" % (columns, name, table["condition"] or "", form)],
+    reading = SOURCE.start("psql", database, PSQL + ["-c", "COPY %s TO STDOUT%s" % (rows, form)],
                            stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-    writing = TARGET.start("psql", copy_name(database), PSQL + ["--single-transaction", "-c", before, "-c", "COPY %s %s FROM STDIN%s" % (
+    writing = TARGET.start("psql", copy_name(database), PSQL + ["--single-transaction", "-c", set_sql(settings) + before, "-c", "COPY %s %s FROM STDIN%s" % (
         into, "(%s)" % columns if columns else "", form), "-c", after], stdin=reading.stdout, stderr=subprocess.PIPE)
     if reading.stdout:
         reading.stdout.close()  # the reader ends when the writer does
@@ -32,10 +39,6 @@ def copy_table(database: str, table: Row, own: Row, encoding: str) -> None:
     for server, process, errors in [(TARGET, writing, writing.communicate()[1]), (SOURCE, reading, reading.communicate()[1])]:
         if process.returncode != 0:
             raise server.failure(errors.decode("utf-8", "replace"), "%s, table %s" % (database, table["shown"]))
-
-
-def sequence_values(names: List[str]) -> str:
-    return "".join("SELECT last_value || ', ' || is_called FROM %s;\n" % name for name in names)
 
 
 def copy_large_objects(database: str) -> None:
@@ -46,23 +49,20 @@ def copy_large_objects(database: str) -> None:
     if SOURCE.value("EXISTS (SELECT FROM pg_largeobject_metadata)", database):
         with new_archive() as archive:
             dump(database, archive, ["--exclude-schema=*", "--blobs", "--compress=0"])
-            run_tool(TARGET, "pg_restore", copy, ["--exit-on-error", *entries_of(archive, r"BLOB|(ACL|COMMENT|SECURITY LABEL) - LARGE OBJECT"), archive])
+            entries = [line for line in entries_of(archive) if is_entry(line, "BLOB|(ACL|COMMENT|SECURITY LABEL) - LARGE OBJECT")]
+            run_tool(TARGET, "pg_restore", copy, ["--exit-on-error", selection(archive, entries), archive])
 
 
-def copy_remainder(database: str) -> None:
-    copy = copy_name(database)
-    relations, published = relations_of(SOURCE, database), published_tables(database)
-    own = {row["name"]: row for row in relations_of(TARGET, copy)}
-    relations = [row for row in relations if row["name"] in own]  # an extension may have lost a table; the comparison finds any other
-    encoding = TARGET.value("getdatabaseencoding()", copy)
+def copy_remainder(origin: Origin) -> Found:
+    database, copy = origin.name, copy_name(origin.name)
+    published, own = published_tables(database), {row["name"]: row for row in relations_of(Database(TARGET, copy))}
+    # An extension may have lost a table; the comparison finds any other.
+    tables = [row for row in relations_of(origin.database)
+              if row["kind"] == "r" and row["dumped"] and row["name"] in own and (row["schema"], row["relname"]) not in published]
+    encoding, settings = TARGET.value("getdatabaseencoding()", copy), computing_settings(origin.writing_settings())
     with concurrent.futures.ThreadPoolExecutor(REQUEST["jobs"]) as pool:
-        for job in [pool.submit(copy_large_objects, database)] + [pool.submit(copy_table, database, table, own[table["name"]], encoding)
-                                                                  for table in relations if table["kind"] == "r" and (table["schema"], table["relname"]) not in published]:
+        for job in [pool.submit(copy_large_objects, database)] + [pool.submit(copy_table, database, table, own[table["name"]], encoding, settings) for table in tables]:
             job.result()
-    sequences = [row["name"] for row in relations if row["kind"] == "S"]
-    values = SOURCE.execute(sequence_values(sequences), database).splitlines()
-    TARGET.execute("".join("SELECT setval(%s, %s);\n" % (sql_string(name), value) for name, value in zip(sequences, values)), copy)
-    # The copy has created them in the order of their dependencies.
-    populated = {row["name"]: row["populated"] for row in relations if row["kind"] == "m"}
-    TARGET.execute("".join("REFRESH MATERIALIZED VIEW %s WITH %s;\n" % (name, "DATA" if populated[name] else "NO DATA") for name in own if name in populated),
-                   copy, None)
+    change_owner(origin, copy)
+    copy_sequences(origin.database, Database(TARGET, copy))
+    return refresh(origin, copy)

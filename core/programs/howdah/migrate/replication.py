@@ -3,15 +3,17 @@
 import time
 from typing import Set, Tuple
 
-from howdah.migrate.catalog import databases_of, is_among, is_replicable, relations_of, size_of, user_tables
+from howdah.compare.data import relations_of, user_tables
+from howdah.migrate.catalog import databases_of, is_among, is_replicable, size_of
 from howdah.migrate.dump import require_spare_space
-from howdah.migrate.order import REQUEST, conninfo_word, copy_name
+from howdah.migrate.order import REQUEST, copy_name
 from howdah.migrate.record import RECORD, Progress, save_record
 from howdah.migrate.servers import SOURCE, TARGET
 from howdah.process import Stop
-from howdah.server.sql import sql_string
+from howdah.server.connection import Database
+from howdah.server.sql import conninfo_word, sql_string
 
-# Subscribers set these by themselves only from PostgreSQL 15 on.
+# From PostgreSQL 15 on, a subscriber replaces all options with these, so no other setting can be passed.
 EXACT_TEXT = conninfo_word("options", "-c extra_float_digits=3 -c DateStyle=ISO -c IntervalStyle=postgres")
 
 
@@ -22,7 +24,7 @@ def link_name(database: str) -> str:
 def subscribe(database: str) -> None:
     """Tables are published in small transactions, which give way to the source's own DDL."""
     name = link_name(database)
-    tables = [table["name"] for table in user_tables(relations_of(SOURCE, database)) if is_replicable(SOURCE, database, table)]
+    tables = [table["name"] for table in user_tables(relations_of(Database(SOURCE, database))) if is_replicable(SOURCE, database, table)]
     SOURCE.execute("SET lock_timeout = '10s'; CREATE PUBLICATION %s;\n" % name + "".join(
         "ALTER PUBLICATION %s ADD TABLE ONLY %s;\n" % (name, ", ONLY ".join(tables[start:start + 50])) for start in range(0, len(tables), 50)), database)
     # It waits for the transactions that are open.

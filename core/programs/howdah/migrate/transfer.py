@@ -1,59 +1,74 @@
 """The modes copy, discard (before the copy is replaced) and abort."""
 
 import time
+from typing import Dict, List
 
 from howdah.migrate.catalog import databases_of
-from howdah.migrate.copies import analyze, drop_copies, drop_database, load_copy, open_copy, require_free_names
+from howdah.migrate.compare import Data, Found, stale_columns
+from howdah.migrate.copies import analyze, complete_offline_copy, drop_copies, drop_database, load_copy, require_free_names
 from howdah.migrate.job import only_job, print_result
-from howdah.migrate.order import MIGRATE, REQUEST, read_request
+from howdah.migrate.order import MIGRATE, REQUEST, read_request, trial_name
+from howdah.migrate.origin import Origin, origins_of
 from howdah.migrate.record import RECORD, Progress, save_record
 from howdah.migrate.remainder import copy_remainder
 from howdah.migrate.replication import await_catch_up, await_table_copies, subscribe, unpublish, unsubscribe
+from howdah.migrate.review import Review
 from howdah.migrate.roles import copy_roles, end_role_copies
-from howdah.migrate.servers import SOURCE, TARGET, Row, connect_source, connect_target
+from howdah.migrate.servers import SOURCE, TARGET, connect_source, connect_target
 from howdah.migrate.writers import let_back_in, unlock_statements
 from howdah.process import Stop, unwind_on_sigterm
+from howdah.server.connection import Row
 
 ORDERS = [MIGRATE]
 
 
-def start_copies() -> Row:
-    require_free_names()
+def start_copies(origins: List[Origin]) -> Dict[str, Found]:
     if RECORD["databases"]:
         raise Stop("migration-incomplete", REQUEST["source"])
-    began, databases = time.monotonic(), databases_of(SOURCE)
-    save_record(timelines=[SOURCE.timeline(), TARGET.timeline()], subscribed=False)
-    rejected = copy_roles()
-    for database in REQUEST["databases"]:
-        load_copy(database, databases[database])
+    began, found = time.monotonic(), {}
+    save_record(timelines=[SOURCE.timeline(), TARGET.timeline()], subscribed=False, refused={})
+    for origin in origins:
+        load_copy(origin)
         if not REQUEST["online"]:
-            analyze(database)
-            rejected += open_copy(database, databases[database])
+            found[origin.name] = complete_offline_copy(origin)
     if REQUEST["online"]:  # the source is changed only once every schema has been restored
         unpublish()
         for database in REQUEST["databases"]:
             subscribe(database)
     save_record(subscribed=REQUEST["online"], copy_seconds=time.monotonic() - began)
-    return {"rejected": rejected}
+    return found
+
+
+def complete_online_copies(origins: List[Origin]) -> Dict[str, Found]:
+    await_table_copies()
+    await_catch_up(600)
+    Progress("remainder")
+    began = time.monotonic()
+    found = {origin.name: copy_remainder(origin) for origin in origins}
+    save_record(copy_seconds=time.monotonic() - began)
+    for origin in origins:
+        analyze(origin.name)
+    return found
 
 
 def copy() -> Row:
     """`copy_seconds` is what the cutover will need again: the whole copy, or what replication leaves out."""
-    if RECORD["phase"] != "copying":
+    if RECORD["phase"] not in ("copying", "ready"):
         return {"copy_seconds": RECORD["copy_seconds"]}
-    result = {} if RECORD.get("subscribed") else start_copies()
-    if REQUEST["online"]:
-        await_table_copies()
-        await_catch_up(600)
-        Progress("remainder")
-        began = time.monotonic()
-        for database in REQUEST["databases"]:
-            copy_remainder(database)
-        save_record(copy_seconds=time.monotonic() - began)
-        for database in REQUEST["databases"]:
-            analyze(database)
+    require_free_names()
+    review, origins = Review(), origins_of(databases_of(SOURCE))
+    review.rejected += copy_roles()
+    if RECORD["phase"] == "copying":
+        found = {} if RECORD.get("subscribed") else start_copies(origins)
+        found = complete_online_copies(origins) if REQUEST["online"] else found
+        Progress("compare")
+        for origin in origins:
+            RECORD["databases"][origin.name]["found"] = dict(found[origin.name], computed=stale_columns(origin), **Data(origin.name, True).found)
+    review.compare_behavior(origins)
+    review.add_known_data()
+    review.open_rehearsal(origins)
     save_record(phase="ready", progress={})
-    return dict(result, copy_seconds=RECORD["copy_seconds"])
+    return {"rejected": review.rejected, "differences": review.report(), "copy_seconds": RECORD["copy_seconds"]}
 
 
 def discard() -> None:
@@ -68,7 +83,7 @@ def discard() -> None:
     if REQUEST["online"] and not MIGRATE.without_source:
         unpublish()
     drop_copies()
-    drop_database(REQUEST["prefix"] + "_trial")
+    drop_database(trial_name())
 
 
 def main() -> None:

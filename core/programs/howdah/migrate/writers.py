@@ -10,9 +10,10 @@ from typing import Dict, List
 from howdah.migrate.catalog import databases_of, is_among
 from howdah.migrate.order import MIGRATE, REQUEST
 from howdah.migrate.record import RECORD, save_record
-from howdah.migrate.roles import setting_sql
-from howdah.migrate.servers import SOURCE, Row
+from howdah.migrate.roles import entry_sql
+from howdah.migrate.servers import SOURCE
 from howdah.process import Stop
+from howdah.server.connection import Row
 from howdah.server.sql import sql_name
 
 READ_ONLY = "default_transaction_read_only"
@@ -42,8 +43,14 @@ def obstacles(databases: Dict[str, Row]) -> List[str]:
             + ["sessions of " + shown for shown in lasting([session for session in sessions() if session["returns"] or not session["can_end"]])])
 
 
+def prepared_transactions(seconds: int) -> List[str]:
+    return SOURCE.column("SELECT 'prepared transaction ' || gid FROM pg_prepared_xacts WHERE prepared <= clock_timestamp() - interval '%d s' AND %s"
+                         % (seconds, is_among("database", REQUEST["databases"])))
+
+
 def require_lockable(databases: Dict[str, Row]) -> None:
-    found = [] if MIGRATE.writers_stopped else obstacles(databases)
+    """A transaction manager commits within moments what it has prepared."""
+    found = ([] if MIGRATE.writers_stopped else obstacles(databases)) + prepared_transactions(5)
     if found:
         raise Stop("migration-writers", "; ".join(found[:5]))
 
@@ -72,7 +79,7 @@ def lock_out() -> None:
 
 def require_no_writer() -> None:
     found = ["sessions of " + shown for shown in lasting([session for session in sessions() if session["writes"] or not MIGRATE.writers_stopped])]
-    found += SOURCE.column("SELECT 'prepared transaction ' || gid FROM pg_prepared_xacts WHERE " + is_among("database", REQUEST["databases"]))
+    found += prepared_transactions(0)
     if found:
         raise Stop("migration-writers", "; ".join(found[:5]))
 
@@ -82,7 +89,7 @@ def unlock_sql(name: str, before: Row) -> str:
     statements = ["REVOKE CONNECT ON DATABASE %s FROM %s" % (sql_name(name), sql_name(before["locker"])), "ALTER DATABASE %s RESET %s" % (sql_name(name), READ_ONLY)]
     statements += ["GRANT CONNECT ON DATABASE %s TO %s%s" % (sql_name(name), grantee, " WITH GRANT OPTION" * grant["grantable"])
                    for grantee, grant in zip(connect_grantees(before), grants)]
-    statements += [setting_sql(None, name, setting["entry"]) for setting in before["settings"] if not setting["role"] and setting["entry"].startswith(READ_ONLY + "=")]
+    statements += [entry_sql(None, name, setting["entry"]) for setting in before["settings"] if not setting["role"] and setting["entry"].startswith(READ_ONLY + "=")]
     return "BEGIN READ WRITE; %s; COMMIT;" % "; ".join(statements)
 
 

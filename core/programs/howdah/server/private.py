@@ -31,6 +31,15 @@ def end_prefetch(scratch: str) -> None:
                 os.kill(int(path.split("/")[2]), signal.SIGKILL)
 
 
+def added_libraries() -> Dict[str, str]:
+    """The copy has the configuration of its backup, but its WAL can create an extension that was preloaded later."""
+    if not os.path.exists(MEMBER.data + "/PG_VERSION") or major_version(MEMBER.data) != major_version(MEMBER.copy):
+        return {}
+    own, live = ([name.strip() for name in run([program("postgres"), "-D", folder, "-C", "shared_preload_libraries"]).stdout.split(",") if name.strip()]
+                 for folder in (MEMBER.copy, MEMBER.data))
+    return {"shared_preload_libraries": ",".join(live + [name for name in own if name not in live])} if set(live) - set(own) else {}
+
+
 class Server:
     """PostgreSQL on the copy, reachable only through a socket in the private scratch directory.
 
@@ -40,7 +49,8 @@ class Server:
     def __init__(self, scratch: str, *options: str, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
-        settings = dict(private_server_settings(scratch, major_version(MEMBER.copy)), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on", **settings)
+        settings = dict(private_server_settings(scratch, major_version(MEMBER.copy)), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on",
+                        **added_libraries(), **settings)
         self.argv = [program("postgres"), "-D", MEMBER.copy, "-p", str(MEMBER.port), *options] + ["--%s=%s" % pair for pair in settings.items()]
         if MEMBER.suffix:
             refuse_shared_parts()

@@ -16,3 +16,7 @@ def tool_error(stderr: str) -> str:
     """The server's message, or else the tool's first line."""
     found = re.search(r"(?:ERROR|FATAL):\s+(.*)", stderr)
     return found.group(1) if found else stderr.strip().split("\n")[0]
+
+
+def conninfo_word(key: str, value: str) -> str:
+    return " %s='%s'" % (key, value.replace("\\", "\\\\").replace("'", "\\'"))

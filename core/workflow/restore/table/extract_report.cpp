@@ -14,6 +14,13 @@ namespace {
 QStringList extractNotes(const QJsonObject &json)
 {
     QStringList notes;
+    for (const Difference &difference : differencesIn(json[QLatin1String("differences")]))
+        notes << differenceText(difference);
+    if (const int count = json[QLatin1String("large_objects")].toInt(); count > 0)
+        notes << WorkflowText::tr("Large objects that were recovered with the table: %1.").arg(count);
+    if (const int count = json[QLatin1String("renumbered")].toInt(); count > 0)
+        notes << WorkflowText::tr("Large objects that have changed since, and were recovered with new OIDs: %1.")
+                     .arg(count);
     const auto add = [&](const char *key, const QString &sentence) {
         const QStringList names = json[QLatin1String(key)].toVariant().toStringList();
         if (!names.isEmpty())
@@ -59,9 +66,13 @@ std::optional<ExtractReport> parseExtractReport(const QByteArray &output)
     const QJsonObject json = QJsonDocument::fromJson(lines.mid(at + marker.size()).split('\n').first()).object();
     if (json.isEmpty())
         return std::nullopt;
-    return ExtractReport{json[QLatin1String("tables")].toInteger(), json[QLatin1String("rows")].toInteger(),
-                         json[QLatin1String("bytes")].toInteger(), json[QLatin1String("sha256")].toString().toLatin1(),
-                         extractNotes(json)};
+    return ExtractReport{json[QLatin1String("tables")].toInteger(),
+                         json[QLatin1String("rows")].toInteger(),
+                         json[QLatin1String("bytes")].toInteger(),
+                         json[QLatin1String("sha256")].toString().toLatin1(),
+                         extractNotes(json),
+                         std::nullopt,
+                         differencesIn(json[QLatin1String("differences")])};
 }
 
 void addDrops(ExtractReport &report, const std::vector<TableDrop> &drops)
@@ -92,6 +103,7 @@ QJsonObject toJson(const ExtractOrder &order, const ExtractReport &report)
             {QStringLiteral("tables"), report.tables},
             {QStringLiteral("rows"), report.rows},
             {QStringLiteral("drop"), drop},
+            {QStringLiteral("differences"), differencesJson(report.differences)},
             {QStringLiteral("notes"), QJsonArray::fromStringList(report.notes)}};
 }
 

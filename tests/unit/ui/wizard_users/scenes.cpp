@@ -67,6 +67,7 @@ ui::LiveAccess::Reading sampleAccess(const Project &project)
     AccessReport report = expectedAccess(project, {});
     report.sessions = {{"web", "lb1", "10.2.0.31", "checkout", 3}, {"web_alt", "lb1", "10.2.0.32", "checkout", 17}};
     report.findings = {{"missing-privileges", "app", 7, {"public.cards", "public.salaries"}}};
+    report.owners = {{"crm", "sales"}};
     return {report, {}, QDateTime::currentDateTime()};
 }
 

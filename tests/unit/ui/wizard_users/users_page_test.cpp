@@ -10,6 +10,7 @@
 #include "ui/wizard/users/user_dialog.h"
 
 #include <QLineEdit>
+#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
@@ -92,12 +93,32 @@ TEST_F(UsersPages, ARotationCannotBeFinishedBeforeItsStartIsDeployed)
     EXPECT_FALSE(rotate->isEnabled()) << "the cluster has not been read";
     showCluster(project());
     rotate->click();
+    buttonOf(*page_.findChild<QMessageBox *>(), "Enable and review")->click();
     EXPECT_EQ(enabledLogins(project().postgres.users[1]), (QStringList{"bi", "bi_alt"}));
     EXPECT_TRUE(workspace_->vault.has("user/bi_alt"));
     EXPECT_EQ(review.count(), 1);
     EXPECT_FALSE(rotate->isEnabled());
     showCluster(project());
     EXPECT_TRUE(rotate->isEnabled());
+}
+
+TEST_F(UsersPages, AnOwnerIsRotatedLikeAUser)
+{
+    showCluster(project());
+    select(static_cast<int>(project().postgres.users.size()));
+    EXPECT_FALSE(buttonOf(page_, "Remove")->isEnabled());
+    buttonOf(page_, "Rotate password…")->click();
+    buttonOf(*page_.findChild<QMessageBox *>(), "Enable and review")->click();
+    EXPECT_EQ(enabledLogins(project().postgres.users.back()), (QStringList{"app", "app_alt"}));
+    EXPECT_FALSE(workspace_->document.hasProblems());
+}
+
+TEST_F(UsersPages, AMigratedDatabaseIsAddedWithoutANewPassword)
+{
+    showCluster(project());
+    buttonOf(page_, "Add to the project")->menu()->actions().first()->trigger();
+    EXPECT_TRUE(project().postgres.databases.back() == (Database{"crm", "sales", {}}));
+    EXPECT_TRUE(workspace_->vault.has("unknown/database-owner/sales"));
 }
 
 TEST_F(UsersPages, FinishingShowsWhoStillUsesTheOldLogin)

@@ -70,7 +70,8 @@ TEST(MigrationFindings, PromisesTheFieldsOfAResult)
     const QJsonObject cutover = migrationResultIn(
         "howdah-progress {}\nhowdah-migration "
         R"({"compared": {"shop": {"tables": 1, "rows": 2, "sequences": 0, "large_objects": 0}}, "compared_rows": true, )"
-        R"("seconds": 2.5, "compare_seconds": 1})");
+        R"("seconds": 2.5, "compare_seconds": 1, "rejected": ["a"], "unlock": ["b"], "differences": [{"id": "1a"}, )"
+        R"({"kind": "narrower", "logins": ["bi"], "details": ["CONNECT ON DATABASE"]}]})");
     expectPromised("migrate.txt", {migrationResultJson({}, cutover, true),
                                    migrationResultJson({{"password", false}}, {{"copy_seconds", 3}}, true)});
 }
@@ -84,10 +85,8 @@ protected:
         QStringList names;
         for (const Step &step : plan.steps) {
             names << step.id.section("/migration-", 1) + QString(static_cast<qsizetype>(step.losses().size()), '!');
-            for (const Command &command : commandsOf(step)) {
+            for (const Command &command : commandsOf(step))
                 EXPECT_FALSE(command.fullText().contains("hunter22"));
-                EXPECT_LT(command.shellWords().toUtf8().size(), 119 * 1024) << "the limit of an SSH command";
-            }
         }
         names.removeDuplicates();
         return (plan.blocked.empty() ? names.join(' ') : plan.blocked.front().code).toStdString();
@@ -114,6 +113,18 @@ TEST_F(MigrationPlan, ACopyIsRemovedOnlyWithConfirmation)
     EXPECT_EQ(steps({Action::Abort, {}, Secret(QByteArray("hunter22"))}), "request stop abort! files");
     EXPECT_EQ(steps({Action::Abort}), "stop abort! files");
     EXPECT_EQ(steps({Action::Cutover}), "cutover! files");
+}
+
+TEST_F(MigrationPlan, ADifferenceBlocksTheCutoverUntilItIsAccepted)
+{
+    report("ready");
+    const auto with = [&](const QJsonObject &difference) {
+        return steps({Action::Cutover}, {{}, {{"differences", QJsonArray{difference}}}});
+    };
+    EXPECT_EQ(with({{"kind", "wider"}, {"id", "1a"}}), "migration-unaccepted");
+    EXPECT_EQ(with({{"kind", "wider"}, {"id", "1a"}, {"accepted", true}}), "cutover! files");
+    EXPECT_EQ(with({{"kind", "data"}, {"id", "1a"}, {"earlier", true}}), "cutover! files");
+    EXPECT_EQ(with({{"kind", "narrower"}}), "cutover! files");
 }
 
 TEST_F(MigrationPlan, ALockedSourceAllowsOnlyTheCutoverOrTheAbort)

@@ -75,6 +75,7 @@ TEST_F(Reach, PromisesOfTheJson)
     AccessReport report = expectedAccess(project_, {});
     report.sessions = {{"web", "pg1", "10.20.9.9", "psql", 2}};
     report.findings = {{"missing-privileges", "app", 1, {"public.orders"}}};
+    report.owners = {{"crm", "sales"}};
     AccessReport withoutLeader = report;
     withoutLeader.logins.reset();
     expectPromised("users.txt", {usersJson(project_, report), usersJson(project_, withoutLeader)});

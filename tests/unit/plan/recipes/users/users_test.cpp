@@ -1,7 +1,10 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/users/ldap_files.h"
 #include "core/plan/summary/plan_summary.h"
+#include "core/project/access/hba_match.h"
 #include "core/project/access/users.h"
+#include "core/project/availability/pooler_access.h"
+#include "core/project/connection_string.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
@@ -113,6 +116,48 @@ TEST_F(Users, ARotationChangesNoRuleAndReducesNothingUntilItIsFinished)
         EXPECT_EQ(reductions(plan), 1U);
         EXPECT_EQ(plan.find("lb1/user-pools"), nullptr);
         expectConvergence();
+    }
+}
+
+TEST_F(Users, AnOwnerRotatesThroughASecondLoginAndBack)
+{
+    Project &project = hosts_.project;
+    const ConnectionWish wish{project.postgres.databases.front()};
+    for (const auto &[login, secret] : {std::pair{"app_alt", "user/app_alt"}, std::pair{"app", "database-owner/app"}}) {
+        DatabaseUser owner = requireUser(project, "app").value();
+        ASSERT_TRUE(startRotation(owner));
+        storeRotation(project, owner);
+        EXPECT_EQ(loginOf(project, wish) + ' ' + passwordSecretOf(project, wish), QString(login) + ' ' + secret);
+        EXPECT_EQ(reductions(replan()), 0U);
+        expectConvergence();
+        owner.rotating = false;
+        storeRotation(project, owner);
+        EXPECT_EQ(reductions(replan()), 1U);
+        expectConvergence();
+    }
+    EXPECT_EQ(findUser(project, "app"), nullptr);
+}
+
+TEST_F(Users, ARuleForOneLoginAppliesToBoth)
+{
+    Project &project = hosts_.project;
+    project.postgres.version = 17;
+    for (const char *rule : {"host app web 0.0.0.0/0 reject", "host app other,\"web_alt\" 0.0.0.0/0 reject",
+                             "host app /^w.b$ 0.0.0.0/0 reject", "host sameuser all 0.0.0.0/0 reject"}) {
+        project.postgres.hba = {rule};
+        for (const QString &login : {QString("web"), QString("web_alt")}) {
+            const HbaConnection connection{.user = login,
+                                           .database = QString(rule).contains("sameuser") ? "web" : "app",
+                                           .address = QHostAddress("10.20.1.1")};
+            const auto rejects = [&](const QString &text) {
+                const HbaLine line = parseHbaLine(text).value_or(HbaLine());
+                return line.method == "reject"
+                       && (matchRule(line, connection) == HbaMatch::Yes || (line.user == "/^w.b$" && login == "web"));
+            };
+            EXPECT_TRUE(std::ranges::any_of(hbaRules(project, hosts_.facts), rejects)) << rule;
+            EXPECT_TRUE(QString(rule).contains("/^") || std::ranges::any_of(poolerAccess(project, {}).lines, rejects))
+                << rule;
+        }
     }
 }
 

@@ -49,6 +49,7 @@ TEST(ExtractReports, NameWhatDiffersFromTheOriginal)
     EXPECT_EQ(report.notes.size(), 3);
     EXPECT_THAT(report.notes.join(' ').toStdString(), testing::ContainsRegex("audited.*2.*locked.*ALTER TABLE t"));
     ExtractReport dropped = report;
+    dropped.differences = {{"", "wider", "app", {"bi"}, {"SELECT ON TABLE public.t"}, 1, 1}};
     addDrops(dropped, {{"DROP", "2026-11-22T11:00:00.250Z", "900"}, {"TRUNCATE", "2026-11-22T10:00:00.000Z", "800"}});
     EXPECT_EQ(toJson(ExtractOrder{.newName = "b"}, dropped).value("drop")["xid"], "900");
     expectPromised("extracted.txt",

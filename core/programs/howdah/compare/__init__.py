@@ -1,0 +1,1 @@
+"""Compares two databases: their data, and the access and settings of each login."""

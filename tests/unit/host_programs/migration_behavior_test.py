@@ -1,0 +1,203 @@
+"""After a migration, every login sees what it saw before, and the rest of the cluster is as it was."""
+
+import subprocess
+
+import pytest
+
+from conftest import BIN, ENVIRONMENT, VERSION
+
+both_methods = pytest.mark.parametrize("online", [False, True], ids=["offline", "online"])
+DAY = "CREATE FUNCTION day_of(timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1::date; END';"
+SALES = """CREATE TABLE sales (id int PRIMARY KEY, at timestamptz, day date GENERATED ALWAYS AS (local_day(at)) STORED);
+    INSERT INTO sales SELECT generate_series(1, 10), '2026-03-01 21:00-05';"""
+
+
+def ask(server, login, statements, database="shop"):
+    """None if it is refused."""
+    result = subprocess.run([BIN + "/psql", "-XAtq", "-v", "ON_ERROR_STOP=1", "-h", server.home, "-U", login, database], input=statements, text=True,
+                            capture_output=True, env=ENVIRONMENT)
+    return result.stdout.split() if result.returncode == 0 else None
+
+
+def listed(result):
+    return {(item["kind"], *item["logins"]): item["details"] for item in result["differences"]}
+
+
+@pytest.fixture
+def shop(empty_migration):
+    empty_migration.source.sql("CREATE ROLE app LOGIN ROLE mover; CREATE DATABASE shop OWNER app")
+    empty_migration.source.sql("SET ROLE app; CREATE TABLE orders AS SELECT 1 AS id", "shop")
+    return empty_migration
+
+
+@both_methods
+def test_derived_data_is_computed_with_the_settings_of_the_source(shop, online):
+    shop.source.sql("ALTER SYSTEM SET timezone = 'America/New_York'; SELECT pg_reload_conf(); ALTER ROLE mover BYPASSRLS;"
+                    "ALTER DATABASE shop SET standard_conforming_strings = off")
+    assert ask(shop.source, "app", DAY + "CREATE FUNCTION local_day(timestamptz) RETURNS date IMMUTABLE LANGUAGE sql AS 'SELECT day_of($1)';" + SALES + """
+        CREATE INDEX ON sales (day_of(at)); CREATE TABLE keyless (LIKE sales INCLUDING GENERATED); INSERT INTO keyless SELECT id, at FROM sales;
+        ALTER TABLE orders ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY; CREATE POLICY everything ON orders USING (true);
+        CREATE MATERIALIZED VIEW daily AS SELECT at::date AS day FROM sales, orders; CREATE MATERIALIZED VIEW above AS SELECT * FROM daily""") == []
+    assert not shop.findings("trial", online)
+    shop.copy(online)
+    assert ask(shop.source, "app", "INSERT INTO sales VALUES (11, '2026-03-01 22:00-05')") == []
+    assert listed(shop.run("cutover")) == {("refreshed",): ["public.above", "public.daily"]}
+    counts = "".join(f"SELECT count(*) FROM {where} = '2026-03-01';" for where in
+                     ("above WHERE day", "sales WHERE day", "keyless WHERE day", "sales WHERE day_of(at)"))
+    assert ask(shop.target, "app", "SET enable_seqscan = off; SELECT count(proconfig) FROM pg_proc WHERE oid > 16383;" + counts) == ["0", "11", "11", "10", "11"]
+    assert shop.target.sql("SELECT count(*) FROM pg_db_role_setting WHERE setrole = 10") == "0"
+
+
+def test_a_generated_column_with_other_values_needs_acceptance_before_the_lockout(shop):
+    ask(shop.source, "app", "SET timezone = 'America/New_York';" + DAY.replace("day_of", "local_day") + SALES)
+    assert listed(shop.copy(False)) == {("computed",): ["public.sales.day"]}
+    assert listed(shop.cut_over()[1]) == {("computed",): ["public.sales.day"]}
+
+
+def test_materialized_views_that_need_a_search_path_or_fail_are_named(shop):
+    ask(shop.source, "app", """CREATE FUNCTION total() RETURNS bigint LANGUAGE plpgsql SET search_path = public AS 'BEGIN RETURN (SELECT count(*) FROM orders); END';
+        CREATE MATERIALIZED VIEW totals AS SELECT total(); ALTER FUNCTION total RESET ALL;
+        CREATE MATERIALIZED VIEW shares AS SELECT 1 / id FROM orders; UPDATE orders SET id = 0""")
+    shop.copy(False)
+    assert listed(shop.cut_over()[1]) == {("unrefreshed",): ["public.shares"], **({("search-path",): ["public.totals"]} if VERSION >= 17 else {})}
+    assert ask(shop.target, "app", "TABLE totals") == ["1"]
+
+
+@both_methods
+def test_the_functions_of_an_extension_find_their_schema(shop, online):
+    shop.source.sql("CREATE EXTENSION earthdistance CASCADE; CREATE INDEX ON orders USING gist (ll_to_earth(id, id))", "shop")
+    shop.copy(online)
+    assert listed(shop.run("cutover")) == {}
+
+
+def test_the_sequence_of_an_extension_is_copied_and_its_lost_rows_are_named(shop):
+    objects = "CREATE SEQUENCE numbers; CREATE TABLE notes (); ALTER EXTENSION plpgsql ADD SEQUENCE numbers; ALTER EXTENSION plpgsql ADD TABLE notes;"
+    objects += "GRANT SELECT ON numbers, notes TO PUBLIC;"
+    shop.source.sql(objects + "INSERT INTO notes DEFAULT VALUES", "shop")
+    shop.target.sql("UPDATE pg_database SET datallowconn = true WHERE datname = 'template0'")
+    shop.target.sql(objects, "template0")  # as the extension's script would
+    assert listed(shop.copy(False)) == {("extension-data",): ["public.notes"]}
+    shop.source.sql("SELECT setval('numbers', 7)", "shop")
+    shop.cut_over()
+    assert shop.target.sql("SELECT nextval('numbers')", "shop") == "8"
+
+
+def test_a_table_that_was_hidden_from_readers_stays_hidden(shop):
+    shop.source.sql("""CREATE ROLE howdah_shop_ro; CREATE ROLE bi LOGIN IN ROLE howdah_shop_ro; GRANT CONNECT ON DATABASE shop TO howdah_shop_ro;
+        GRANT SELECT ON orders TO howdah_shop_ro; SET ROLE app; CREATE TABLE salaries ()""", "shop")
+    shop.target.sql("CREATE ROLE app LOGIN; CREATE DATABASE shop OWNER app")
+    shop.deploy({"bi": {"shop": "read-only"}}, {"shop": "app"}, True)
+    shop.copy(False, owners={"shop": "app"})
+    assert listed(shop.run("cutover")) == {("narrower", "bi"): ["TEMPORARY ON DATABASE"]}
+    assert (ask(shop.target, "bi", "TABLE orders"), ask(shop.target, "bi", "TABLE salaries")) == (["1"], None)
+
+
+def test_a_membership_between_roles_of_the_cluster_is_never_granted(shop):
+    shop.source.sql("CREATE ROLE bi LOGIN IN ROLE app; CREATE ROLE web LOGIN CREATEROLE IN ROLE app")
+    shop.target.sql("CREATE ROLE app LOGIN; CREATE ROLE bi LOGIN; CREATE DATABASE live OWNER app")
+    memberships = "SELECT count(*) FROM pg_auth_members WHERE member > 16383"
+    found = shop.findings("check", False)
+    assert {"bi IN app", "web IN app"} <= set(found["membership"]) and found["attribute"] == ["web CREATEROLE"]
+    assert {"bi", "web"} <= {login for key in listed(shop.copy(False)) if key[0] == "narrower" for login in key}
+    assert shop.target.sql(memberships) == "0"
+
+
+@pytest.mark.parametrize("statements, name", [
+    ("CREATE FUNCTION hashes() RETURNS SETOF text SECURITY DEFINER LANGUAGE sql AS 'SELECT rolpassword FROM pg_authid'", "EXECUTE ON FUNCTION public.hashes()"),
+    ("CREATE VIEW hashes AS SELECT passwd FROM pg_shadow; CREATE VIEW above AS TABLE hashes; GRANT SELECT ON above TO app", "SELECT ON TABLE public.above"),
+    ("GRANT SELECT ON pg_authid TO app", "SELECT ON TABLE pg_catalog.pg_authid"),
+    ("GRANT EXECUTE ON FUNCTION pg_read_file(text) TO app", "EXECUTE ON FUNCTION pg_catalog.pg_read_file(text)")])
+def test_a_way_to_the_password_hashes_keeps_the_copy_closed_until_it_is_accepted(shop, statements, name):
+    shop.source.sql(statements, "shop")
+    result = shop.copy(False)
+    assert listed(result)["outside", "app", "mover"] == [name]
+    assert ask(shop.target, "app", "SELECT 1", "postgres") is None
+    shop.source.sql("DROP VIEW IF EXISTS hashes CASCADE; DROP FUNCTION IF EXISTS hashes", "shop")
+    shop.run("preview")
+    assert ask(shop.target, "app", "SELECT 1", "postgres") is None, "the rehearsal still has them"
+    shop.run("copy", accepted=[result["differences"][0]["id"]])
+    assert ask(shop.target, "app", "TABLE orders", "shop_migration") == ["1"]
+
+
+def test_an_acceptance_does_not_cover_a_later_change(shop):
+    shop.target.sql("CREATE ROLE stranger LOGIN")
+    shop.source.sql("GRANT SELECT ON orders TO PUBLIC", "shop")
+    accepted = [item["id"] for item in shop.copy(False)["differences"]]
+    shop.source.sql("GRANT DELETE ON orders TO PUBLIC", "shop")
+    shop.run("cutover", fails="migration-unaccepted", accepted=accepted)
+    shop.source.sql("REVOKE ALL ON orders FROM PUBLIC", "shop")
+    assert listed(shop.run("cutover")) == {}
+
+
+def test_a_role_of_the_cluster_gets_its_settings_only_in_the_migrated_database(shop):
+    shop.source.sql("ALTER ROLE app SET timezone = 'Asia/Tokyo'; ALTER ROLE ALL SET search_path = sales")
+    shop.target.sql("CREATE ROLE app LOGIN")
+    shop.copy(True)
+    assert listed(shop.run("cutover")) == {}
+    assert ask(shop.target, "app", "SHOW timezone; SHOW search_path") == ["Asia/Tokyo", "sales"]
+    assert ask(shop.target, "app", "SHOW timezone", "postgres") != ["Asia/Tokyo"]
+
+
+def test_a_custom_setting_of_the_server_is_named_without_its_value(shop):
+    with open(shop.source.data / "postgresql.conf", "a") as file:
+        file.write("app.key = 'hunter22'\n")
+    shop.source.sql("SELECT pg_reload_conf(); ALTER ROLE mover SET datestyle = German; ALTER TABLE orders ADD key text DEFAULT md5(now() || current_setting('app.key', true))", "shop")
+    assert listed(shop.copy(False)) == {("setting", "app", "mover"): ["app.key"], ("not-compared",): ["datestyle"]}
+    assert "hunter22" not in shop.output
+
+
+@both_methods
+@pytest.mark.parametrize("old", ["postgres", "app"])
+def test_the_projects_owner_gets_the_objects_of_a_private_database(shop, online, old):
+    shop.source.sql(f"""ALTER ROLE mover SUPERUSER; CREATE ROLE bi LOGIN; ALTER DATABASE shop OWNER TO {old}; ALTER TABLE orders OWNER TO {old}; SET ROLE {old};
+        ALTER DEFAULT PRIVILEGES GRANT SELECT ON TABLES TO bi; ALTER DEFAULT PRIVILEGES REVOKE ALL ON FUNCTIONS FROM PUBLIC;
+        CREATE SCHEMA s; CREATE TYPE s.mood AS ENUM ('ok'); CREATE TYPE s.pair AS (a int);
+        CREATE DOMAIN s.d AS int; CREATE TYPE s.span AS RANGE (subtype = float8); CREATE TABLE s.t (id serial PRIMARY KEY, n int GENERATED ALWAYS AS IDENTITY)
+        PARTITION BY LIST (id); CREATE TABLE s.part PARTITION OF s.t DEFAULT; CREATE STATISTICS s.stats ON id, n FROM s.part; CREATE VIEW s.v AS TABLE s.t;
+        CREATE MATERIALIZED VIEW s.m AS TABLE s.t; CREATE PROCEDURE s.p() LANGUAGE sql AS ''; CREATE AGGREGATE s.a(int) (sfunc = int4pl, stype = int);
+        CREATE OPERATOR s.+ (function = int4pl, leftarg = int, rightarg = int); CREATE COLLATION s.c (locale = 'C');
+        CREATE TEXT SEARCH CONFIGURATION s.words (copy = english); SELECT lo_create(5)""", "shop")
+    shop.target.sql("CREATE ROLE keeper LOGIN; CREATE ROLE stranger LOGIN")
+    shop.deploy({}, {}, True)
+    assert shop.findings("check", online, owners={"shop": "keeper"})["new-owner"] == [old + " -> keeper"]
+    shop.copy(online, owners={"shop": "keeper"})
+    result = shop.run("cutover")
+    assert (set(listed(result)), result["logins"]["shop"]["login"]) == ({("narrower", "mover")}, "keeper")
+    assert [line for line in shop.target.dump(database="shop") if " OWNER TO " in line and "keeper" not in line] == []
+    assert ask(shop.target, "keeper", "CREATE TABLE later AS TABLE orders; CREATE FUNCTION f() RETURNS int LANGUAGE sql AS 'SELECT 1'") == []
+    assert ask(shop.target, "bi", "SELECT f()") is None
+    assert (ask(shop.target, "bi", "TABLE later"), ask(shop.target, "stranger", "")) == (["1"], None)
+
+
+def test_an_owner_that_would_lose_its_access_stays(shop):
+    shop.source.sql("CREATE ROLE keeper LOGIN IN ROLE app")
+    report = shop.run("check", shop.request(False, owners={"shop": "keeper"}))
+    assert report["owners"] == {} and "owner" in {finding["kind"] for finding in report["findings"]}
+    assert shop.findings("check", False, owner="keeper")["fixed-owner"] == ["app"]
+
+
+def test_the_check_finds_owners_that_the_copy_cannot_have(shop):
+    shop.source.sql("""ALTER ROLE app SUPERUSER; SET ROLE app; CREATE FUNCTION on_ddl() RETURNS event_trigger LANGUAGE plpgsql AS 'BEGIN END';
+        CREATE EVENT TRIGGER on_ddl ON ddl_command_end EXECUTE FUNCTION on_ddl(); RESET ROLE; ALTER ROLE app NOSUPERUSER""", "shop")
+    found = shop.findings("check", False, owner="nobody")
+    assert (found["superuser-object"], found["unfit-owner"]) == (["event trigger on_ddl"], ["nobody"])
+
+
+def test_the_bootstrap_superuser_of_the_source_is_created(shop):
+    shop.source.sql("CREATE FUNCTION helper() RETURNS int LANGUAGE sql AS 'SELECT 1'; UPDATE pg_authid SET rolname = 'rdsadmin' WHERE oid = 10", "shop")
+    shop.copy(False)
+    assert shop.target.sql("SELECT proowner::regrole FROM pg_proc WHERE proname = 'helper'", "shop_migration") == "rdsadmin"
+
+
+def test_the_check_requires_every_worker_and_no_timeout_in_any_database(shop):
+    shop.source.sql("CREATE DATABASE second OWNER app; ALTER DATABASE second SET statement_timeout = '10s'")
+    found = shop.findings("check", True, databases={"second": "second", "shop": "shop"})
+    assert (found["source-setting"], found["target-setting"]) == (["statement_timeout = 0"], ["max_logical_replication_workers: 6"])
+
+
+def test_obstacles_that_appear_after_the_copy_are_found_before_the_lockout(shop):
+    shop.copy(False)
+    shop.source.sql("CREATE TABLE hidden ()", "shop")
+    assert [finding["kind"] for finding in shop.run("preview")["findings"]] == ["unreadable"]
+    shop.run("cutover", fails="migration-failed")
+    assert "unlocks the source" not in shop.output
