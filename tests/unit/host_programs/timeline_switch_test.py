@@ -54,6 +54,18 @@ def test_a_standby_skips_what_the_old_leader_archived_after_the_failover(cluster
     assert replica.sql("SELECT string_agg(name, ',' ORDER BY name) FROM rows") == "archived,archived too,before,new"
 
 
+def test_the_first_checkpoint_of_a_new_leader_keeps_what_it_has_received(cluster):
+    """The archiver, which compares that with the repository, can start later than the checkpoint."""
+    leader = cluster.start_standby("leader", cluster.first, cluster.restore_command + "\narchive_mode = on\narchive_command = false")
+    leader.await_value("SELECT count(*) FROM pg_stat_wal_receiver WHERE status = 'streaming'", "1")
+    segments = [cluster.first.sql("INSERT INTO rows VALUES (''); SELECT pg_walfile_name(pg_switch_wal())") for _ in range(3)]
+    cluster.first.sql("INSERT INTO rows VALUES ('')")
+    leader.await_value("SELECT count(*) FROM rows", "4")
+    assert not list(leader.data.glob("pg_wal/archive_status/*.ready"))
+    leader.sql("SELECT pg_promote(); CHECKPOINT")
+    assert {path.name for path in leader.data.glob("pg_wal/*")} >= set(segments)
+
+
 @pytest.mark.parametrize("is_cached, timeline", [(False, "00000002"), (True, "00000003")])
 def test_a_cached_timeline_is_skipped_by_a_promotion_but_never_followed(cluster, is_cached, timeline):
     """Without the cache, the number of a timeline that the repository lacks is used twice."""

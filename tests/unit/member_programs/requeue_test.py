@@ -2,7 +2,7 @@
 
 import json
 
-from howdah.member.requeue import requeue_received
+from howdah.member.requeue import hold_received, requeue_received
 from wal_fixture import WalFixture, content, segment
 
 
@@ -30,6 +30,13 @@ class Requeue(WalFixture):
             self.add_wal(segment(number), "done")
         self.assertEqual(self.queued_by_promotion([2, 4, 5, 6], [1, 2, 3, 4, 5]), [3, 6])
         self.assertEqual(self.queued_by_promotion(), [1, 2, 3, 4, 5, 6])
+
+    def test_a_segment_past_the_fork_is_held_only_until_the_fork_is_known(self):
+        for number in range(5, 9):
+            self.add_wal(segment(number), "done")
+        hold_received(self.wal, "00000001.history")
+        self.assertEqual(self.wal.with_status(".done"), [])
+        self.assertEqual(self.queued_by_promotion([4, 5]), [6])
 
     def test_a_new_leader_queues_segments_that_lost_their_status_but_not_recycled_files(self):
         for number, former in ((3, 1), (4, 4), (5, 5), (6, 6), (7, 7), (8, 2)):

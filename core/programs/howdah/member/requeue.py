@@ -5,7 +5,7 @@ import os
 import re
 import subprocess
 from contextlib import suppress
-from typing import List, Set
+from typing import Iterable, List, Set
 
 from howdah.member.processes import read
 from howdah.member.wal_directory import Wal
@@ -50,6 +50,23 @@ def archived_among(wal: Wal, names: List[str]) -> Set[str]:
     return found
 
 
+def mark_ready(wal: Wal, names: Iterable[str]) -> None:
+    for name in names:
+        with suppress(FileNotFoundError):
+            with open(wal.status(name + ".done"), "r+") as file:
+                file.write(REQUEUED)
+            os.rename(file.name, wal.status(name + ".ready"))
+
+
+def hold_received(wal: Wal, requested: str) -> None:
+    """The checkpoint after a promotion can recycle these segments before the archiver starts. The promotion requests
+    its parent's history once it has removed the signal file, which is the last chance to hold them.
+    """
+    is_recovering = any(os.path.exists("%s/%s.signal" % (wal.data, kind)) for kind in ("standby", "recovery"))
+    if is_history(requested) and not is_recovering:
+        mark_ready(wal, filter(SEGMENT.match, wal.with_status(".done")))
+
+
 def requeue_received(wal: Wal, history: str) -> None:
     """Once after a promotion, before the new timeline's history file is archived."""
     if read(wal.status(history + ".ready")):
@@ -59,14 +76,12 @@ def requeue_received(wal: Wal, history: str) -> None:
     def is_complete(name: str) -> bool:
         return wal.end_of(name) <= forks.get(timeline_of(name), 0) if SEGMENT.match(name) else is_history(name)
 
-    names = []
     # All are marked first, because the next checkpoint would recycle them.
-    for name in filter(is_complete, wal.with_status(".done")):
-        with suppress(FileNotFoundError):
-            with open(wal.status(name + ".done"), "r+") as file:
-                file.write(REQUEUED)
-            os.rename(file.name, wal.status(name + ".ready"))
-            names.append(name)
+    mark_ready(wal, filter(is_complete, wal.with_status(".done")))
+    marked = [name for name in wal.with_status(".ready") if read(wal.status(name + ".ready")) == REQUEUED]
+    names = list(filter(is_complete, marked))
+    for name in set(marked).difference(names):
+        os.rename(wal.status(name + ".ready"), wal.status(name + ".done"))
     for name in filter(is_complete, without_status(wal)):
         with suppress(FileNotFoundError):
             if wal.has_valid_content(name):

@@ -16,7 +16,7 @@ from typing import List, Optional
 
 from howdah.member.backlog import keep_unarchived, restore_kept
 from howdah.member.processes import SERVER_NAMES, Process, log, processes, read, replace_file, server_is
-from howdah.member.requeue import REQUEUED, requeue_received
+from howdah.member.requeue import REQUEUED, hold_received, requeue_received
 from howdah.member.wal_directory import Wal, copy
 from howdah.wal import (
     DIFFERENT_COPY,
@@ -197,6 +197,7 @@ def get(wal: Wal, name: str, path: str) -> int:
     staged = "%s/get-%s-%s" % (wal.work, read(wal.data + "/postmaster.pid").partition("\n")[0], name)
     try:
         keep_unarchived(wal)
+        hold_received(wal, name)
     except OSError as error:
         log("could not keep the unarchived WAL: %s" % error)
     os.makedirs(wal.histories, exist_ok=True)
