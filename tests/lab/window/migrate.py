@@ -22,7 +22,7 @@ def main(howdah, work, project, secrets, known_hosts, method, source):
         person.menu("Maintenance", "Migrate databases…")
         person.write("Source", source)
         person.replace_text(person.find(FIELD, "Password"), json.loads(pathlib.Path(secrets).read_text())["migration/source-password"])
-        person.choose("Method", f"{method.capitalize()}: down only for the cutover")
+        person.choose("Method", f"{method.capitalize()}: the cutover stops the source briefly")
         for action, follows in (("Check", "Each database of the source"), ("Copy", "On the source, CONNECT")):
             person.press(action)
             person.press("Continue the migration…", patience=300)

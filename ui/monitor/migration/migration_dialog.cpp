@@ -206,7 +206,6 @@ void MigrationDialog::planned(ComparedPlan plan)
         replan();
         return;
     }
-    offerDifferences(plan);
     setPlan(std::move(plan));
 }
 
@@ -229,6 +228,8 @@ void MigrationDialog::offerDifferences(const ComparedPlan &plan)
 
 void MigrationDialog::describe(OperationPreview &preview)
 {
+    if (plan())
+        offerDifferences(*plan());
     const MigrationAction action = order().action;
     for (QWidget *field : std::array<QWidget *, 2>{source_, method_})
         inputs()->setRowVisible(field, !hasBegun_);

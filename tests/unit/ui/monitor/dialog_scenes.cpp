@@ -122,15 +122,30 @@ void startMigration(LiveSample &sample)
     sample.host("pg1").operations.migration = cluster.snapshot.facts["pg1"].operations.migration;
 }
 
-QWidget *migrationCutover(ui::Workspace &workspace)
+QWidget *migrationCutover(ui::Workspace &workspace, const QJsonArray &differences)
 {
     MigratingCluster cluster;
     cluster.report("ready");
     auto *made = new ui::MigrationDialog(workspace);
     const auto workflow = std::make_shared<MigrationWorkflow>(
-        made->order(), MigrationInspection{{}, {{"copy_seconds", 4}, {"compare_seconds", 95}}});
+        made->order(),
+        MigrationInspection{{}, {{"copy_seconds", 4}, {"compare_seconds", 95}, {"differences", differences}}});
     made->setPlan(ui::ComparedPlan{planWorkflow(*workflow, cluster.snapshot), workflow});
     return made;
+}
+
+QWidget *migrationWithDifferences(ui::Workspace &workspace)
+{
+    const auto item = [](const char *id, const char *kind, const char *detail) {
+        return QJsonObject{{"id", id},
+                           {"kind", kind},
+                           {"database", "shop"},
+                           {"logins", QJsonArray{"bi"}},
+                           {"details", QJsonArray{detail}}};
+    };
+    return migrationCutover(workspace, {item("1a2b3c4d", "wider", "SELECT ON TABLE public.salaries"),
+                                        item("5e6f7a8b", "computed", "public.sales.day"),
+                                        item("", "narrower", "TEMPORARY ON DATABASE")});
 }
 
 /// Howdah was killed in the middle of a restore, when the data of pg1 and pg2 had been renamed.
@@ -174,7 +189,9 @@ std::vector<Scene> monitorDialogScenes()
                    return made;
                }),
         dialog("migration", plain, [](ui::Workspace &workspace) { return new ui::MigrationDialog(workspace); }),
-        dialog("migration-cutover", startMigration, migrationCutover),
+        dialog("migration-cutover", startMigration,
+               [](ui::Workspace &workspace) { return migrationCutover(workspace, {}); }),
+        dialog("migration-differences", startMigration, migrationWithDifferences),
         dialog("add-site", plain, [](ui::Workspace &workspace) { return new ui::AddSiteDialog(workspace, nullptr); }),
         siteRole("site-switch", ui::SiteRoleDialog::Action::Switch),
         siteRole("site-promote", ui::SiteRoleDialog::Action::Promote),
