@@ -20,7 +20,7 @@ SELECT lo_put(4242, 0, 'other'), lo_from_bytea(4343, 'second'); REFRESH MATERIAL
 def test_the_copy_equals_the_source_with_its_later_changes(migration, online):
     source, target = migration.source, migration.target
     target.sql("CREATE DATABASE shop")
-    assert set(migration.findings("check", online)) == {"password", "membership"} | ({"no-key", "wal-limit"} if online else set())
+    assert set(migration.findings("check", online)) == {"password"} | ({"no-key", "wal-limit"} if online else set())
     assert not migration.findings("trial", online)
     migration.copy(online)
     source.sql("SET ROLE owner;" + CHANGES, "shop")
@@ -51,7 +51,7 @@ def test_the_check_names_each_blocker_and_changes_nothing(migration):
     found = migration.findings("check", True)
     assert found["unreadable"] == ["public.hidden", "large object 1"]
     assert (found["occupied"], found["privilege"], found["source-setting"]) == (["public.precious"], ["REPLICATION"], ["statement_timeout = 0"])
-    assert (found["violation"], found["membership"]) == (["small ON public.orders"], ["mover IN pg_signal_backend", "web IN postgres"])
+    assert (found["violation"], found["membership"]) == (["small ON public.orders"], ["web IN postgres"])
     assert migration.findings("check", False, databases={"shop": "shop", "wrong": "wrong"})["no-database"] == ["wrong"]
     assert migration.findings("check", False, databases={"shop": "postgres"})["reserved-name"] == ["postgres"]
     assert migration.run("check", migration.request(False, databases={}))["databases"] == {"shop": "shop"}

@@ -8,6 +8,7 @@ from typing import List
 from howdah.access.apply import apply_access, deployed_state, repair_access
 from howdah.access.catalog import Catalog, execute
 from howdah.access.inspect import inspect_access
+from howdah.access.roles import items_after
 from howdah.order import Order
 from howdah.server.member import MEMBER
 from howdah.server.sql import sql_string
@@ -27,7 +28,7 @@ def disconnect(socket: str, logins: List[str]) -> None:
     wanted = (deployed_state() or {}).get("roles", {})
     for _ in range(100):
         recorded = Catalog(socket).record["roles"]
-        if all(dict({"login": "off"}, **recorded[name]["items"]) == dict({"login": "off"}, **wanted.get(name, {})) for name in recorded):
+        if all(entry["items"] == items_after(entry["items"], wanted.get(name, {})) for name, entry in recorded.items()):
             break
         time.sleep(0.3)
     execute(socket, "SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE %s::jsonb ? usename" % sql_string(json.dumps(logins)))

@@ -43,13 +43,17 @@ def setting_sql(role: str, database: str, name: str, value: Optional[str]) -> st
     return "ALTER %s SET %s = %s" % (subject, sql_name(*name.split(".")), ", ".join(map(sql_string, list_of(value) if name in LIST_SETTINGS else [value])))
 
 
+def items_after(applied: Items, wanted: Items) -> Items:
+    """A login that Howdah has managed stays in the record. A database's owner is only a user for the sake of its second login."""
+    if "owner" in applied and not wanted:
+        return {"login": "on", "owner": "on"}
+    return dict({"login": "off"}, **wanted) if "login" in applied else wanted
+
+
 def change_role(role: str, entry: Dict[str, Any], actual: Items, wanted: Items) -> List[str]:
     """Updates the entry of the record. An item that is no longer wanted returns to its previous value, unless somebody has changed it since."""
     applied, previous = entry["items"], entry["previous"]
-    if "owner" in applied and not wanted:  # a database's owner is only a user for the sake of its second login
-        wanted = {"login": "on", "owner": "on"}
-    elif "login" in applied:
-        wanted = dict({"login": "off"}, **wanted)
+    wanted = items_after(applied, wanted)
     statements = []
     for key in sorted(set(applied) | set(wanted)):
         if applied.get(key) == wanted.get(key) or not is_in_catalog(key):

@@ -64,6 +64,8 @@ class Access:
     def has(self, role: str, item: Securable, letter: str) -> bool:
         if self.roles.has(role, "superuser"):
             return True
+        if letter == "D" and not all(self.has(role, self.objects.by_name[name], "D") for name in item.children):
+            return False
         if letter == "o":
             return item.owner in self.held(role)
         if item.kind == "SEQUENCE" and letter == "U" and self.has(role, item, "w"):  # nextval() accepts both

@@ -42,6 +42,8 @@ bases AS (SELECT ev_class AS id, json_object_agg(name, names) AS bases FROM (
         LEFT JOIN pg_attribute ON attrelid = id AND attnum = refobjsubid
     WHERE id <> ev_class AND relkind <> 'S' GROUP BY 1, 2) AS base GROUP BY 1),
 parents AS (SELECT inhrelid AS id, json_agg(name) AS parents FROM pg_inherits JOIN relations ON id = inhparent
+    GROUP BY 1),
+children AS (SELECT inhparent AS id, json_agg(name) AS children FROM pg_inherits JOIN relations ON id = inhrelid
     GROUP BY 1)
 SELECT name, nspname AS schema, pg_get_userbyid(relowner) AS owner,
     coalesce(relacl, acldefault(CASE relkind WHEN 'S' THEN 's' ELSE 'r' END::"char", relowner)) AS acl,
@@ -49,9 +51,10 @@ SELECT name, nspname AS schema, pg_get_userbyid(relowner) AS owner,
     json_strip_nulls(json_build_object('relkind', relkind, 'columns', columns, 'bases', bases, 'parents', parents,
         'policies', CASE WHEN relrowsecurity THEN coalesce(policies, '[]') END, 'forces', relforcerowsecurity,
         'invoker', array_to_string(reloptions, ',') ~* 'security_invoker=(t|y|on|1)', 'triggers', relhastriggers,
+        'children', CASE WHEN current_setting('server_version_num')::int < 130000 THEN children END,
         'writes', CASE WHEN relkind = 'v' AND id >= 16384 THEN pg_relation_is_updatable(id, true) END)) AS more
 FROM relations LEFT JOIN columns USING (id) LEFT JOIN policies USING (id) LEFT JOIN bases USING (id)
-    LEFT JOIN parents USING (id)
+    LEFT JOIN parents USING (id) LEFT JOIN children USING (id)
 UNION ALL SELECT 'SCHEMA ' || nspname, NULL, pg_get_userbyid(nspowner), coalesce(nspacl, acldefault('n', nspowner)),
     nspname = 'pg_catalog' OR ('pg_namespace'::regclass::oid, oid) IN (SELECT * FROM of_extension), '{}' FROM schemas
 UNION ALL SELECT format('FUNCTION %s.%s(%s)', nspname, proname, oidvectortypes(proargtypes)), nspname,
@@ -95,6 +98,7 @@ class Securable(NamedTuple):
     writes_base: bool = False
     is_invoker: bool = False
     is_definer: bool = False
+    children: Tuple[str, ...] = ()  # before PostgreSQL 13, TRUNCATE checks their privileges too
 
 
 class Roles:
@@ -141,6 +145,7 @@ def securable_of(row: Row) -> Securable:
         writes_base=len(bases) == 1 and not more["triggers"],
         is_invoker=more.get("invoker", False),
         is_definer=more.get("definer", False),
+        children=tuple(more.get("children", [])),
     )
 
 

@@ -182,7 +182,8 @@ def check_roles(databases: Dict[str, Row]) -> None:
     note("superuser", "", [role["rolname"] for role in logins if role["rolsuper"]])
     note("password", "", [role["rolname"] for role in logins if not role["rolsuper"] and not role["verifier"]])
     note("shared-role", "", [name for name in sorted(roles) if name in present and not present[name]["copied"] and not OF_SERVER.match(name)])
-    note("membership", "", ["%(member)s IN %(group)s" % row for row in Memberships(databases).withheld])
+    own = SOURCE.value("session_user")  # it has its predefined roles for the migration
+    note("membership", "", ["%(member)s IN %(group)s" % row for row in Memberships(databases).withheld if row["member"] != own or not OF_SERVER.match(row["group"])])
     note("attribute", "", ["%s %s" % (role["rolname"], name.upper()) for role in roles_to_copy() for name in ("createrole", "createdb")
                            if role["rol" + name] and not role["rolsuper"]])
 
