@@ -66,7 +66,7 @@ class Levels:
             item: {one for letter, _, one in self.access.rights(login, item) if letter == "r"} for item in self.names
         }
         hidden = {name for name, item in objects.by_name.items() if ALL_ROWS not in rows[item]}
-        for name, item in objects.by_name.items():
+        for name, item in sorted(objects.by_name.items()):
             shown = {one.table for one in rows[item] if one.table and one._replace(table="") == ALL_ROWS}
             parents: Set[str] = set()
             if name not in hidden:

@@ -93,7 +93,7 @@ class Behavior:
             if database["usable"] and name not in own_databases() and grantees & {PUBLIC, *self.copied} and self.copied:
                 levels = Levels(read_access(Database(TARGET, name), self.roles))
                 for login in self.copied:
-                    self.differences.add("outside", name, gains_text(levels.excess(login, "")) + list(self.definers(levels, login)), login)
+                    self.differences.add("outside", name, gains_text(levels.excess(login, "")) + sorted(self.definers(levels, login)), login)
 
     @staticmethod
     def definers(levels: Levels, login: str) -> Iterator[str]:
