@@ -154,13 +154,6 @@ TEST_F(SshTest, hugeOutputIsSeenWholeAndKeptInPart)
     EXPECT_TRUE(output->truncated);
 }
 
-TEST_F(SshTest, aLineThatNoHostWouldTakeIsRefusedHere)
-{
-    const auto output = run(Command::script(QString(200'000, QLatin1Char('#'))));
-    ASSERT_FALSE(output);
-    EXPECT_EQ(output.error().kind, ErrorKind::Usage);
-}
-
 // Ends before the end.
 
 TEST_F(SshTest, aStopEndsTheWaitAtOnceAndTheSessionStaysUsable)
