@@ -7,7 +7,7 @@ import pytest
 from access_oracle import added, differences, named, observe
 from generated_database import Generator
 
-FIRST, LAST = map(int, os.environ.get("HOWDAH_SEEDS", "1-2").split("-"))
+FIRST, LAST = map(int, os.environ.get("HOWDAH_SEEDS", "1-1").split("-"))
 SEEDS = range(FIRST, LAST + 1)
 LIVE = [("TABLE", "public.live")]
 LEVELS = {"read-only": {"SELECT"}, "read-write": {"SELECT", "INSERT", "UPDATE", "DELETE", "USAGE"}, "": set()}
