@@ -31,7 +31,7 @@ constexpr DifferenceWords differenceWords[] = {
     {"public",
      QT_TRANSLATE_NOOP("howdah::Difference",
                        "In %1, every role can call functions that run with their owner's privileges: %2."),
-     QT_TRANSLATE_NOOP("howdah::Difference", "To prevent that, set postgres.private_databases.")},
+     QT_TRANSLATE_NOOP("howdah::Difference", "To prevent that, make the databases private.")},
     {"setting", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the settings of %3 differ: %2."),
      QT_TRANSLATE_NOOP("howdah::Difference", "Set them alike with ALTER ROLE, or in postgres.parameters.")},
     {"other-setting", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the settings of %3 differ: %2."),

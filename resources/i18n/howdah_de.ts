@@ -5695,8 +5695,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>In %1 kann jede Rolle Funktionen aufrufen, die mit den Privilegien ihres Eigentümers laufen: %2.</translation>
     </message>
     <message>
-        <source>To prevent that, set postgres.private_databases.</source>
-        <translation>Um das zu verhindern, setzen Sie postgres.private_databases.</translation>
+        <source>To prevent that, make the databases private.</source>
+        <translation>Um das zu verhindern, machen Sie die Datenbanken privat.</translation>
     </message>
     <message>
         <source>In %1, the settings of %3 differ: %2.</source>
