@@ -4,6 +4,7 @@ import os
 import signal
 
 import pathlib
+import subprocess
 import types
 
 import pytest
@@ -99,9 +100,10 @@ def test_without_proof_the_result_is_unknown(pair, monkeypatch, cause):
 
 def test_a_full_disk_is_recorded_once_it_has_space(pair, monkeypatch):
     watch = final_wal.PrimaryWatch(types.SimpleNamespace(cluster="demo", data=str(pair.old.data)))
-    monkeypatch.setattr(final_wal, "postmaster_pid", lambda _: int((pair.old.data / "postmaster.pid").read_text().split()[0]))
-    watch.follow(True)
     pair.old.stop()
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE) as postmaster:
+        monkeypatch.setattr(final_wal, "postmaster_pid", lambda _: postmaster.pid)
+        watch.follow(True)
     with monkeypatch.context() as full, pytest.raises(OSError):
         full.setattr(final_wal, "replace_file", lambda *_: pathlib.Path("/dev/full").write_text("x"))
         watch.follow(False)
