@@ -47,7 +47,7 @@ def key_of(item: str) -> Tuple[str, str]:
 
 
 def inheritance_sql(socket: str, catalog: Catalog, wanted: State) -> List[str]:
-    """A login that a rotation enables gets the properties of the one in use, whoever has set them. The statements follow those for its items."""
+    """Copies the settings and attributes of the current login to the one that a rotation enables. Run these statements after those of change_role()."""
     recorded, statements = recorded_items(catalog), []
     pairs = {**twins_in(recorded), **twins_in(wanted["roles"])}
     found = query_json(socket, PROPERTIES_SQL) if pairs else {}
