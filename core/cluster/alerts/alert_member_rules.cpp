@@ -219,6 +219,9 @@ void addAhead(const AlertSight &sight, std::vector<Alert> &found)
 /// Nobody reads from a replica through a slot that was made on a leader, and it holds back all WAL since.
 void addLeftSlots(const AlertSight &sight, std::vector<Alert> &found)
 {
+    // Without Patroni's configuration, any slot may be a permanent one.
+    if (std::ranges::none_of(sight.input.facts, [](const HostFacts &host) { return host.patroniConfig.has_value(); }))
+        return;
     for (const MemberStatus &member : sight.input.status.members) {
         const HostFacts &facts = hostIn(sight.input.facts, member.name);
         if (member.ownSlots.isEmpty() || !facts.live->inRecovery)

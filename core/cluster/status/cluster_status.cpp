@@ -171,13 +171,10 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
     }
 }
 
-/// Without Patroni's configuration, any slot may be a permanent one.
-QStringList ownSlots(const HostFacts &facts, const std::optional<QJsonObject> &permanent)
+QStringList ownSlots(const HostFacts &facts, const QJsonObject &permanent)
 {
-    if (!facts.live || !permanent)
-        return {};
-    QStringList names = facts.live->logicalSlots;
-    names.removeIf([&](const QString &name) { return permanent->contains(name); });
+    QStringList names = facts.live ? facts.live->logicalSlots : QStringList();
+    names.removeIf([&](const QString &name) { return permanent.contains(name); });
     return names;
 }
 
@@ -412,7 +409,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     status.postgresPort = project.postgres.port;
     status.services = serviceStatuses(project, facts);
     status.patroni = project.patroni;
-    std::optional<QJsonObject> permanentSlots;
+    QJsonObject permanentSlots;
     for (const HostFacts &host : facts) {
         if (!host.patroniConfig)
             continue;
