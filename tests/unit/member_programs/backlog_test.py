@@ -130,3 +130,30 @@ class Backlog(WalFixture):
         for number in (8, 9):
             self.assertEqual(self.call("archive-get", segment(number), self.wal.file("rewound")), 0)
             self.assertEqual((self.root / "data/pg_wal/rewound").read_bytes(), content(number))
+
+    def fill_disk_without_status_files(self, *numbers):
+        for number in numbers:
+            self.put("data/pg_wal/" + segment(number), content(number))
+        self.put("data/pg_wal/" + segment(numbers[-1] + 1), content(1))  # recycled
+        self.enterContext(mock.patch("howdah.member.backlog_watch.is_almost_full", return_value=True))
+
+    def test_a_former_leader_archives_what_a_full_disk_left_without_a_status_file(self):
+        self.add_wal(segment(6), "done")
+        self.fill_disk_without_status_files(7, 8, 9, 10)
+        self.assertEqual(self.archived(), [segment(7), segment(8)])
+
+    def test_a_leader_with_a_full_disk_archives_each_complete_segment_once_the_repository_responds(self):
+        self.keys = {"initialize": "7", "leader": "pg1", "members/pg1": {"timeline": 1}}
+        self.activity.current = self.activity.is_in_cluster = lambda: True
+        self.fill_disk_without_status_files(7, 8, 9)
+        (self.root / "repository").rmdir()
+        self.watch.run()
+        (self.root / "repository").mkdir()
+        self.assertEqual(self.archived(), [segment(7), segment(8)])
+        (self.root / "repository" / segment(7)).unlink()
+        self.assertEqual(self.archived(), [segment(8)])
+
+    def test_a_standby_with_a_full_disk_archives_nothing(self):
+        self.fill_disk_without_status_files(7, 8)
+        self.put("data/standby.signal", "")
+        self.assertEqual(self.archived(), [])

@@ -2,19 +2,22 @@
 
 import glob
 import os
+import shutil
 import struct
 import subprocess
+import tempfile
 import time
 from typing import List, Optional, Set
 
 from howdah.member.backlog import NO_END, Ends, ends_in, is_in_history, keep_unarchived
 from howdah.member.probes import ActivityProbe
 from howdah.member.processes import is_in_operation, processes
+from howdah.member.requeue import archived_among, without_status
 from howdah.member.settings import Settings
-from howdah.member.wal_directory import Wal, copy, sync, waiting_in, with_status, work_directory
+from howdah.member.wal_directory import Wal, copy, is_almost_full, sync, waiting_in, with_status, work_directory
 from howdah.patroni import Cluster, read_cluster
 from howdah.rest import Json
-from howdah.wal import DIFFERENT_COPY, history_name
+from howdah.wal import DIFFERENT_COPY, SEGMENT, history_name, is_valid_segment
 
 
 SET_ASIDE = ".orphaned-"  # see templates/replica-layout
@@ -40,6 +43,10 @@ def adopt_orphaned(directory: str, backlog: str, ends: Ends) -> None:
             os.rename(*("%s/archive_status/%s.%s" % (directory, name, status) for status in ("ready", "done")))
 
 
+def push(pgbackrest: List[str], path: str) -> int:
+    return subprocess.call(pgbackrest + ["--no-archive-async", "--io-timeout=15", "archive-push", path])
+
+
 def archive_backlog(pgbackrest: List[str], backlog: str, ends: Ends, failed: Set[str]) -> None:
     """Stops at a failure. The next call tries the other files first, because a second repository may take them."""
     verdicts = {
@@ -53,7 +60,7 @@ def archive_backlog(pgbackrest: List[str], backlog: str, ends: Ends, failed: Set
         failed.clear()
     for name in sorted(names, key=failed.__contains__):
         path = "%s/%s" % (backlog, name)
-        status = subprocess.call(pgbackrest + ["--no-archive-async", "--io-timeout=15", "archive-push", path])
+        status = push(pgbackrest, path)
         if status == DIFFERENT_COPY:
             os.rename(path, path + ".diverged")
         elif status == 0:
@@ -61,6 +68,26 @@ def archive_backlog(pgbackrest: List[str], backlog: str, ends: Ends, failed: Set
         else:
             failed.add(name)
             return
+
+
+def archive_without_status(wal: Wal, ends: Ends, archived: Set[str]) -> None:
+    """On a full disk, a primary cannot create .ready files. Nothing else would archive those segments before pg_rewind
+    deletes them.
+    """
+    names = [name for name in without_status(wal) if SEGMENT.match(name)]
+    written = [name for name in names if is_valid_segment(wal.file(name), wal.system)]
+    names = [name for name in written[:-1] if name not in archived and is_in_history(wal.file(name), wal.system, ends)]
+    archived.update(archived_among(wal, names) if names else ())
+    for name in sorted(set(names) - archived):
+        # A copy in memory, because pg_rewind can start to overwrite the file.
+        with tempfile.TemporaryDirectory(dir="/dev/shm") as directory:
+            modified = os.stat(wal.file(name)).st_mtime_ns
+            path = shutil.copy(wal.file(name), directory)
+            if os.stat(wal.file(name)).st_mtime_ns != modified or not is_valid_segment(path, wal.system):
+                return
+            if push(wal.pgbackrest(), path) not in (0, DIFFERENT_COPY):
+                return
+        archived.add(name)
 
 
 def is_in_use(data: str) -> bool:
@@ -77,6 +104,7 @@ class BacklogWatch:
         self.settings, self.activity, self.report = settings, activity, report
         self.directory: str = report.get("directory", "")  # it outlasts the data directory
         self.failed: Set[str] = set()
+        self.archived: Set[str] = set()  # among the segments without a status file
 
     def wal(self) -> Optional[Wal]:
         """None without a data directory that can be read."""
@@ -112,12 +140,15 @@ class BacklogWatch:
     def run(self) -> None:
         settings, wal = self.settings, self.wal()
         orphaned = self.orphaned(has_data=bool(wal))
-        if self.activity.current() and not self.report and not orphaned:
+        is_full = wal and is_almost_full(wal.directory, 0) and not os.path.exists(wal.data + "/standby.signal")
+        if self.activity.current() and not self.report and not orphaned and not is_full:
             return
         cluster = read_cluster(settings.etcd(), settings.cluster)
         if not cluster.system or wal and wal.system != cluster.system:
             return
         ends = self.ends_of(wal, cluster) if wal else cluster.forks
+        if wal and is_full and not is_in_operation():
+            archive_without_status(wal, ends, self.archived)
         if (
             wal
             and ends.get(wal.newest_timeline(), NO_END) < NO_END
