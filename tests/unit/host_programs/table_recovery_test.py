@@ -209,7 +209,8 @@ def test_a_database_is_computed_with_its_search_path_and_its_owners_time_zone(me
     member.sql("""CREATE EXTENSION earthdistance CASCADE; SET ROLE app; SET timezone = 'America/New_York';
         CREATE FUNCTION day_of(timestamptz) RETURNS date IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN $1::date; END';
         CREATE FUNCTION local_day(timestamptz) RETURNS date IMMUTABLE LANGUAGE sql AS 'SELECT day_of($1)';
-        CREATE TABLE sales (x float8, at timestamptz, day date GENERATED ALWAYS AS (local_day(at)) STORED); INSERT INTO sales VALUES (1, '2026-03-01 21:00');
+        CREATE TABLE sales (x float8, at timestamptz, day date GENERATED ALWAYS AS (local_day(at)) STORED,
+            place earth GENERATED ALWAYS AS (ll_to_earth(x, x)) STORED); INSERT INTO sales VALUES (1, '2026-03-01 21:00');
         CREATE INDEX ON sales USING gist (ll_to_earth(x, x)); CREATE MATERIALIZED VIEW days AS SELECT at::date FROM sales""", "app")
     member.back_up()
     assert member.recover("", "app_old", database="app").report["differences"] == []

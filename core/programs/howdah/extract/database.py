@@ -7,7 +7,7 @@ from typing import Any, Dict, List
 from howdah.compare.data import relations_of
 from howdah.extract.comparison import DATA, Comparison
 from howdah.extract.order import EXTRACT
-from howdah.extract.transfer import Connection, require_load_space, transfer
+from howdah.extract.transfer import Connection, require_load_space, transfer, transfer_schema
 from howdah.process import Stop
 from howdah.server.connection import Database
 from howdah.server.loading import computing_settings, copy_sequences, refresh_views, unpin_sql
@@ -64,8 +64,7 @@ class RecoveredDatabase:
         try:
             source, loaded = Connection(self.source.socket, INTERIM_DATABASE), Connection(live.socket, INTERIM_DATABASE)
             loaded.computing = computing_settings(comparison.settings_of(owner))
-            transfer(source, ["--create", "--section=pre-data"], live, ["--create"])
-            comparison.live.execute(pin, INTERIM_DATABASE)  # a dump does not have the functions of extensions
+            transfer_schema(source, live, pin)
             transfer(source, ["--section=data", "--section=post-data"], loaded)
             with contextlib.suppress(Stop):  # the database is complete without statistics
                 loaded.execute("ANALYZE")

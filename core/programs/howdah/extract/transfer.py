@@ -3,10 +3,11 @@
 import contextlib
 import json
 import os
+import pathlib
 import re
 import subprocess
 import tempfile
-from typing import IO, Any, Dict, List, Optional, cast
+from typing import IO, Any, Dict, Iterable, List, Optional, cast
 
 from howdah.compare.data import PLANNING_SQL
 from howdah.extract.order import EXTRACT
@@ -125,7 +126,7 @@ def await_tools(processes: List["subprocess.Popen[bytes]"], folders: List[str]) 
             process.wait()
 
 
-def transfer(source: Connection, selection: List[str], target: Optional[Connection] = None, load_options: Optional[List[str]] = None) -> None:
+def transfer(source: Connection, selection: List[str], target: Optional[Connection] = None) -> None:
     """Dumps into the target, or without one into the order's file. pg_restore fails on a dump that ends early."""
     options = ["--format=custom", "--strict-names", "--no-subscriptions", *selection]
     with tempfile.TemporaryFile() as errors:
@@ -136,11 +137,39 @@ def transfer(source: Connection, selection: List[str], target: Optional[Connecti
         else:
             folders = list(live_folders(target).values())
             dump = source.start("pg_dump", options + ["--compress=0"], stdout=subprocess.PIPE, stderr=errors)
-            processes = [dump, target.start("pg_restore", ["--exit-on-error", *(load_options or [])], stdin=dump.stdout, stderr=errors)]
+            processes = [dump, target.start("pg_restore", ["--exit-on-error"], stdin=dump.stdout, stderr=errors)]
             if dump.stdout:
                 dump.stdout.close()  # pg_dump ends when pg_restore does
             await_tools(processes, folders)
         require_success(processes[-1:], errors)
+
+
+def transfer_schema(source: Connection, live: Connection, after_extensions: str) -> None:
+    """Creates the source's database with what precedes its data. A dump does not have the functions of extensions, so
+    `after_extensions` can change them before a table's definition calls one."""
+    created = Connection(live.socket, source.database)
+    with tempfile.TemporaryDirectory() as folder, tempfile.TemporaryFile() as errors:
+        archive, listing = folder + "/dump", pathlib.Path(folder, "list")
+
+        def run(connection: Connection, tool: str, *options: str, output: Optional[IO[bytes]] = None) -> None:
+            processes = [connection.start(tool, list(options), stdout=output, stderr=errors)]
+            await_tools(processes, [])
+            require_success(processes, errors)
+
+        def restore(target: Connection, lines: Iterable[bytes], *options: str) -> None:
+            listing.write_bytes(b"".join(lines))
+            run(target, "pg_restore", "--exit-on-error", "--use-list=%s" % listing, *options, archive)
+
+        run(source, "pg_dump", "--format=custom", "--no-subscriptions", "--create", "--section=pre-data", "--file=" + archive)
+        with listing.open("wb") as file:
+            run(live, "pg_restore", "--list", "--create", archive, output=file)
+        entries = listing.read_bytes().splitlines(keepends=True)
+        split = max((at + 1 for at, line in enumerate(entries) if re.match(br"\d+; \d+ \d+ EXTENSION ", line)), default=0)
+        # pg_restore takes the entries about the database itself only with --create.
+        own = (line for line in entries[split:] if re.match(br"\d+; \d+ \d+ (DATABASE |(ACL|COMMENT|SECURITY LABEL) - DATABASE )", line))
+        restore(live, [*entries[:split], *own], "--create")
+        created.execute(after_extensions)
+        restore(created, entries[split:])
 
 
 def transfer_in_transaction(source: Connection, selection: List[str], target: Connection, before: str, after: str) -> str:
