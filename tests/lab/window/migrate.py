@@ -1,5 +1,6 @@
 #!/usr/bin/python3
-"""migrate.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS online SOURCE: a migration in the desktop app, from the check to the cutover.
+"""migrate.py PROGRAM WORK PROJECT SECRETS KNOWN_HOSTS online SOURCE LOGIN: a migration in the desktop app, from the check to the cutover.
+It accepts the access that LOGIN gains.
 
 Run it with tests/lab/window/desk. Screenshots go to WORK.
 """
@@ -13,7 +14,7 @@ from person import FIELD, Lost, Person, fail  # noqa: E402
 from program import Program  # noqa: E402
 
 
-def main(howdah, work, project, secrets, known_hosts, method, source):
+def main(howdah, work, project, secrets, known_hosts, method, source, login):
     person, program = Person("howdah", patience=120), Program(howdah, work, known_hosts)
     program.start("--secrets", secrets, project)
     try:
@@ -28,6 +29,9 @@ def main(howdah, work, project, secrets, known_hosts, method, source):
             person.press("Continue the migration…", patience=300)
             person.await_text(follows, 120)
             person.picture(program.work / f"after-{action.lower()}.png")
+        person.select(f"own {login} gets more")
+        person.key("space")
+        person.await_text("On the source, CONNECT", 120)
         person.confirm(pathlib.Path(project).stem)
         person.press("Cut over")
         person.await_text("the cutover took", 300)
