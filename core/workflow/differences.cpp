@@ -33,11 +33,20 @@ constexpr DifferenceWords differenceWords[] = {
                        "In %1, every role can call functions that run with their owner's privileges: %2."),
      QT_TRANSLATE_NOOP("howdah::Difference", "To prevent that, make the databases private.")},
     {"setting", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the settings of %3 differ: %2."),
-     QT_TRANSLATE_NOOP("howdah::Difference", "Set them alike with ALTER ROLE, or in postgres.parameters.")},
+     QT_TRANSLATE_NOOP("howdah::Difference", "Before a cutover, set them on the source with ALTER DATABASE or ALTER "
+                                             "ROLE: the copy follows it. Otherwise use ALTER ROLE in the cluster.")},
     {"other-setting", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the settings of %3 differ: %2."),
      QT_TRANSLATE_NOOP("howdah::Difference", "The project declares them, or the members lack the locale.")},
     {"data", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the data of %2 differs."),
      QT_TRANSLATE_NOOP("howdah::Difference", "Start the migration again with --replace.")},
+    {"columns",
+     QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the columns of the inheritance child %2 have another order, other "
+                                             "defaults or other NOT NULL constraints."),
+     QT_TRANSLATE_NOOP(
+         "howdah::Difference",
+         "Check that the applications name the columns in INSERT and COPY, and do not rely on SELECT *.")},
+    {"not-copied", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, a dump does not keep these objects or changes: %2."),
+     QT_TRANSLATE_NOOP("howdah::Difference", "If an application relies on one, repeat its statement in the copy.")},
     {"computed", QT_TRANSLATE_NOOP("howdah::Difference", "In %1, the generated column %2 has other values."),
      QT_TRANSLATE_NOOP("howdah::Difference", "Its function has changed, or depends on the session. Update the source's "
                                              "rows, then start the migration again with --replace.")},

@@ -102,8 +102,9 @@ void checkUserSettings(const Project &project, const DatabaseUser &user, const Q
     for (const auto &[name, value] : user.settings.asKeyValueRange()) {
         const QString field = path + QStringLiteral(".settings.") + name;
         if (!form.match(name).hasMatch() || name == u"role" || name == u"session_authorization" || needsRestart(name))
-            findings.problem("user-setting", field, Text::tr("\"%1\" cannot be set for a user").arg(name),
-                             Text::tr("Use a parameter that a session can set, such as statement_timeout."));
+            findings.problem(
+                "user-setting", field, Text::tr("\"%1\" cannot be set for a user").arg(name),
+                Text::tr("Use the lowercase name of a parameter that a session can set, such as statement_timeout."));
         else if (control.match(value).hasMatch())
             findings.problem("user-setting", field, Text::tr("the value of %1 contains a control character").arg(name),
                              Text::tr("Write the value on one line."));

@@ -24,7 +24,7 @@ def main(howdah, work, project, secrets, known_hosts, method, source, login):
         person.write("Source", source)
         person.replace_text(person.find(FIELD, "Password"), json.loads(pathlib.Path(secrets).read_text())["migration/source-password"])
         person.choose("Method", f"{method.capitalize()}: the cutover stops the source briefly")
-        for action, follows in (("Check", "Each database of the source"), ("Copy", "On the source, CONNECT")):
+        for action, follows in (("Check", "Each database of the source"), ("Copy", "Differences to accept")):
             person.press(action)
             person.press("Continue the migration…", patience=300)
             person.await_text(follows, 120)

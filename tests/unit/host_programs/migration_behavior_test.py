@@ -201,3 +201,72 @@ def test_obstacles_that_appear_after_the_copy_are_found_before_the_lockout(shop)
     assert [finding["kind"] for finding in shop.run("preview")["findings"]] == ["unreadable"]
     shop.run("cutover", fails="migration-failed")
     assert "unlocks the source" not in shop.output
+
+
+CHECKED = """CREATE TABLE words AS SELECT 'a' AS word; CREATE FUNCTION is_word(text) RETURNS bool LANGUAGE sql AS 'SELECT $1 IN (TABLE public.words)';
+    CREATE TABLE texts (word text CHECK (is_word(word))); INSERT INTO texts SELECT 'a' FROM generate_series(1, 5000);"""
+
+
+@both_methods
+def test_a_child_whose_columns_change_their_order_needs_acceptance(shop, online):
+    shop.source.sql("SET ROLE app; CREATE TABLE child (own text) INHERITS (orders); ALTER TABLE orders ADD late text; CREATE TABLE plain () INHERITS (orders)", "shop")
+    shop.copy(online)
+    previewed, _ = shop.cut_over()
+    assert [(item["kind"], item["details"]) for item in previewed if item["id"]] == [("columns", ["public.child"])]
+
+
+def test_a_table_is_loaded_after_those_that_its_constraint_reads(shop):
+    shop.source.sql("SET ROLE app;" + CHECKED, "shop")
+    shop.copy(False, jobs=1)
+    shop.cut_over()
+    assert ask(shop.target, "app", "SELECT count(*) FROM texts") == ["5000"]
+    assert ask(shop.target, "app", "INSERT INTO texts VALUES ('b')") is None
+
+
+@pytest.mark.skipif(VERSION < 15, reason="trusted extensions and privileges on parameters")
+def test_an_extension_keeps_its_owner_and_lost_access_to_its_function_is_listed(shop):
+    shop.source.sql("""SET ROLE app; CREATE EXTENSION pg_trgm; CREATE EXTENSION citext; RESET ROLE;
+        ALTER FUNCTION similarity OWNER TO app; REVOKE ALL ON FUNCTION similarity FROM PUBLIC""", "shop")
+    shop.copy(False)
+    _, result = shop.cut_over()
+    lost = {detail for item in result["differences"] if "app" in item["logins"] for detail in item["details"]}
+    assert {detail.partition(" ON ")[2] for detail in lost} == {"FUNCTION public.similarity(text, text)"}
+    assert ask(shop.target, "app", "DROP EXTENSION citext") == []
+
+
+@pytest.mark.skipif(VERSION < 15, reason="privileges on parameters")
+def test_the_check_names_what_only_the_sources_server_has(shop):
+    shop.source.sql("GRANT SET ON PARAMETER session_replication_role TO app")
+    shop.source.sql("""SET ROLE app; CREATE TABLE audit AS SELECT 'orders'::regclass::oid AS relation, lo_create(0) AS document, pg_current_xact_id() AS at;
+        BEGIN; INSERT INTO orders VALUES (2); PREPARE TRANSACTION 'forgotten'""", "shop")
+    found = shop.findings("check", True)
+    assert found["attribute"] == ["app SET ON PARAMETER session_replication_role"]
+    assert found["server-values"] == ["public.audit.at", "public.audit.relation"]
+    assert found["transaction"] == ["prepared transaction forgotten"]
+
+
+@both_methods
+def test_what_a_dump_leaves_out_needs_acceptance(shop, online):
+    shop.source.sql("""CREATE FUNCTION pg_catalog.round(float8, int) RETURNS numeric LANGUAGE sql AS 'SELECT 1.0';
+        ALTER FUNCTION lower(text) LEAKPROOF; GRANT EXECUTE ON FUNCTION upper(text) TO app;
+        ALTER TEXT SEARCH DICTIONARY portuguese_stem (StopWords); ALTER TEXT SEARCH CONFIGURATION simple DROP MAPPING FOR url;
+        REVOKE USAGE ON SCHEMA information_schema FROM PUBLIC; CREATE EXTENSION unaccent;
+        ALTER FUNCTION unaccent(text) IMMUTABLE; GRANT ALL ON ALL FUNCTIONS IN SCHEMA public TO app;
+        SET ROLE app; CREATE TABLE parent (id int PRIMARY KEY, code int); CREATE TABLE child (id int PRIMARY KEY CONSTRAINT has REFERENCES parent);
+        CREATE UNIQUE INDEX half ON parent (code); RESET ROLE; UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'half'::regclass;
+        ALTER TABLE parent DISABLE TRIGGER ALL""", "shop")
+    shop.copy(online)
+    previewed, _ = shop.cut_over()
+    assert [(item["kind"], item["details"]) for item in previewed if item["id"]] == [("not-copied", [
+        "disabled triggers of has on public.parent", "function pg_catalog.lower(pg_catalog.text)", "function pg_catalog.round(double precision,integer)",
+        "function public.unaccent(pg_catalog.text)", "invalid unique index public.half", "privileges on schema information_schema",
+        "text search configuration pg_catalog.simple", "text search dictionary pg_catalog.portuguese_stem"])]
+
+
+@both_methods
+def test_a_partitioned_table_has_statistics(shop, online):
+    shop.source.sql("""SET ROLE app; CREATE TABLE whole (id int PRIMARY KEY) PARTITION BY HASH (id);
+        CREATE TABLE part PARTITION OF whole FOR VALUES WITH (MODULUS 1, REMAINDER 0); INSERT INTO whole VALUES (1), (2)""", "shop")
+    shop.copy(online)
+    shop.cut_over()
+    assert ask(shop.target, "app", "SELECT attname FROM pg_stats WHERE tablename = 'whole'") == ["id"]

@@ -194,7 +194,8 @@ def test_a_failed_load_leaves_no_large_object(member):
 
 def test_the_suggested_view_has_its_privileges_and_is_compared(member):
     member.sql(SALARIES + """CREATE ROLE readers; CREATE ROLE bi LOGIN IN ROLE readers; CREATE ROLE web LOGIN; CREATE VIEW top AS SELECT id, name FROM salaries;
-        GRANT SELECT ON top TO readers; GRANT UPDATE (name) ON top TO bi WITH GRANT OPTION; CREATE RULE keep AS ON DELETE TO top DO INSTEAD NOTHING""")
+        GRANT SELECT ON top TO readers; GRANT UPDATE (name) ON top TO bi WITH GRANT OPTION; CREATE RULE keep AS ON DELETE TO top DO INSTEAD NOTHING;
+        ALTER VIEW top ALTER name SET DEFAULT 'none'; COMMENT ON VIEW top IS 'it''s'; COMMENT ON COLUMN top.id IS 'key'""")
     view = member.dump("--table=top")
     member.back_up()
     member.sql("DROP TABLE salaries CASCADE; GRANT readers TO web")
@@ -226,3 +227,24 @@ def test_a_library_that_was_preloaded_after_the_backup_is_loaded(member):
     with open(member.home / "backup/postgresql.conf", "a") as file:
         file.write("auto_explain.log_min_duration = 0\n")
     assert "Query Text:" in member.recover("t", "t_old").output
+
+
+def test_a_database_keeps_the_owner_of_an_extension_and_rows_that_are_checked_against_another_table(member):
+    member.sql("CREATE ROLE app LOGIN; CREATE DATABASE app OWNER app")
+    member.sql("""SET ROLE app; CREATE EXTENSION citext; CREATE TABLE words AS SELECT 'a' AS word;
+        CREATE FUNCTION is_word(text) RETURNS bool LANGUAGE sql AS 'SELECT $1 IN (TABLE public.words)';
+        CREATE TABLE texts (id serial, word text CHECK (is_word(word))); INSERT INTO texts (word) VALUES ('a')""", "app")
+    member.back_up()
+    assert member.recover("", "app_old", database="app").report["differences"] == []
+    assert member.dump(database="app_old") == member.dump(database="app")
+    member.sql("SET ROLE app; DROP EXTENSION citext", "app_old")
+
+
+def test_an_index_that_a_dump_leaves_out_is_listed(member):
+    member.sql("CREATE ROLE app; CREATE DATABASE app OWNER app")
+    member.sql("""CREATE TABLE mail (address text); CREATE UNIQUE INDEX half ON mail (address);
+        UPDATE pg_index SET indisvalid = false WHERE indexrelid = 'half'::regclass""", "app")
+    member.back_up()
+    for table, name, index in [("mail", "mail_old", "mail_old_half"), ("", "app_old", "half")]:
+        differences = member.recover(table, name, database="app").report["differences"]
+        assert [(item["kind"], item["details"]) for item in differences] == [("not-copied", ["invalid unique index public." + index])]

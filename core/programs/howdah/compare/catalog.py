@@ -63,8 +63,10 @@ UNION ALL SELECT format('FUNCTION %s.%s(%s)', nspname, proname, oidvectortypes(p
 FROM pg_proc p JOIN schemas n ON n.oid = pronamespace
     LEFT JOIN pg_init_privs ON objoid = p.oid AND classoid = 'pg_proc'::regclass
 WHERE prorettype NOT IN ('trigger'::regtype, 'event_trigger'::regtype) AND CASE
-    WHEN p.oid < 16384 OR ('pg_proc'::regclass::oid, p.oid) IN (SELECT * FROM of_extension)
-    THEN NOT proacl <@ initprivs ELSE true END
+    WHEN p.oid < 16384 THEN NOT proacl <@ initprivs
+    WHEN ('pg_proc'::regclass::oid, p.oid) IN (SELECT * FROM of_extension)
+    THEN proacl IS NOT NULL AND (initprivs IS NULL OR NOT proacl <@ initprivs) ELSE true END
+UNION ALL SELECT 'EXTENSION ' || extname, NULL, pg_get_userbyid(extowner), '{}', false, '{}' FROM pg_extension
 UNION ALL SELECT 'DATABASE', NULL, pg_get_userbyid(datdba), coalesce(datacl, acldefault('d', datdba)), false, '{}'
     FROM pg_database WHERE datname = current_database()
 UNION ALL (SELECT concat('LARGE OBJECTS of ', pg_get_userbyid(lomowner), ' with ' || acl), NULL,
@@ -72,7 +74,9 @@ UNION ALL (SELECT concat('LARGE OBJECTS of ', pg_get_userbyid(lomowner), ' with 
     FROM (SELECT DISTINCT lomowner, lomacl::text AS acl FROM pg_largeobject_metadata) AS kinds ORDER BY 1 LIMIT 1000)"""
 
 # The privileges that each kind of object can have. "o" stands for ownership.
-LETTERS = dict(DATABASE="cCTo", SCHEMA="UCo", TABLE="rawdDxto", SEQUENCE="rwUo", FUNCTION="Xo", LARGE="rwo")
+LETTERS = dict(
+    DATABASE="cCTo", SCHEMA="UCo", TABLE="rawdDxto", SEQUENCE="rwUo", FUNCTION="Xo", LARGE="rwo", EXTENSION="o"
+)
 
 
 class Policy(NamedTuple):

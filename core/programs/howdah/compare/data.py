@@ -55,6 +55,13 @@ PLANNING_SQL = """SELECT 'SET search_path = pg_catalog, ' || string_agg(quote_id
     USER_SCHEMA,
 )
 
+# A dump gives an inheritance child the columns of its parents first, with their constraints and defaults.
+CHILDREN_SQL = """SELECT nspname || '.' || relname AS name, ARRAY(SELECT concat_ws(' ', attname, attnotnull, atthasdef)
+    FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped ORDER BY attnum) AS columns
+FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relkind IN ('r', 'p', 'f') AND relpersistence <> 't' AND nspname !~ '^_timescaledb'
+    AND c.oid IN (SELECT inhrelid FROM pg_inherits)"""
+
 Digests = Dict[str, List[str]]  # by the quoted name of a relation
 
 
@@ -64,6 +71,14 @@ def relations_of(database: Database) -> List[Row]:
         dict(row, name=sql_name(row["schema"], row["relname"]), shown="%s.%s" % (row["schema"], row["relname"]))
         for row in database.server.rows(RELATIONS_SQL, database.name)
     ]
+
+
+def changed_columns(before: Database, after: Database) -> List[str]:
+    """Tables whose columns have another order, or differ in NOT NULL or in having a default."""
+    old, new = (
+        {row["name"]: row["columns"] for row in side.server.rows(CHILDREN_SQL, side.name)} for side in (before, after)
+    )
+    return sorted(name for name in old.keys() & new.keys() if old[name] != new[name])
 
 
 def of_extension(relation: Row) -> bool:

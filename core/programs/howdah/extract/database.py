@@ -5,12 +5,13 @@ import time
 from typing import Any, Dict, List
 
 from howdah.compare.data import relations_of
+from howdah.compare.left_out import left_out
 from howdah.extract.comparison import DATA, Comparison
 from howdah.extract.order import EXTRACT
 from howdah.extract.transfer import Connection, require_load_space, transfer, transfer_schema
 from howdah.process import Stop
 from howdah.server.connection import Database
-from howdah.server.loading import computing_settings, copy_sequences, refresh_views, unpin_sql
+from howdah.server.loading import checked_tables, computing_settings, copy_sequences, keep_extension_owners, refresh_views, unpin_sql
 from howdah.server.member import psql
 from howdah.server.sql import sql_name, sql_string, tool_error
 
@@ -64,8 +65,14 @@ class RecoveredDatabase:
         try:
             source, loaded = Connection(self.source.socket, INTERIM_DATABASE), Connection(live.socket, INTERIM_DATABASE)
             loaded.computing = computing_settings(comparison.settings_of(owner))
+            restored = comparison.restored._replace(name=INTERIM_DATABASE)
             transfer_schema(source, live, pin)
-            transfer(source, ["--section=data", "--section=post-data"], loaded)
+            late = [sql_name(*table) for table in checked_tables(restored)]
+            if late:
+                transfer(source, ["--section=data"] + ["--exclude-table-data=" + name for name in late], loaded)
+                transfer(source, ["--section=data"] + ["--table=" + name for name in late], loaded)
+            transfer(source, ["--section=data"] * (not late) + ["--section=post-data"], loaded)
+            keep_extension_owners(restored, Database(comparison.live, INTERIM_DATABASE), {})
             with contextlib.suppress(Stop):  # the database is complete without statistics
                 loaded.execute("ANALYZE")
             self.complete(comparison, views)
@@ -89,6 +96,7 @@ class RecoveredDatabase:
             copy_sequences(comparison.restored._replace(name=INTERIM_DATABASE), loaded, only_extensions=True)
             relations = relations_of(loaded)
             comparison.compare_data(DATA.digests(loaded, DATA.queries(relations)), relations, [view["shown"] for view in views if view["name"] in errors])
+            comparison.add("not-copied", left_out(comparison.restored._replace(name=INTERIM_DATABASE), loaded))
             comparison.compare_access(loaded.name)
             comparison.compare_settings(loaded.name)
         self.report["differences"] = comparison.report()

@@ -34,6 +34,10 @@ SELECT classid::int8, concat_ws(' ', type, identity) AS object, CASE type WHEN '
                       CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
         FROM (SELECT NULL, relacl UNION ALL SELECT attname, attacl FROM pg_attribute WHERE attrelid = objid) AS acls(attname, acl), aclexplode(acl)
         WHERE grantee <> relowner AND (grantee = 0 OR {roles}::jsonb ? pg_get_userbyid(grantee)) GROUP BY grantee, is_grantable
+        UNION ALL SELECT format('ALTER VIEW %s ALTER %I SET DEFAULT %s; ', identity, attname, pg_get_expr(adbin, adrelid))
+        FROM pg_attrdef JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) WHERE adrelid = objid
+        UNION ALL SELECT format('COMMENT ON %s IS %L; ', coalesce('COLUMN ' || identity || '.' || quote_ident(attname), 'VIEW ' || identity), description)
+        FROM pg_description d LEFT JOIN pg_attribute ON (attrelid, attnum) = (objoid, d.objsubid) WHERE (classoid, objoid) = (classid, objid)
         UNION ALL SELECT pg_get_triggerdef(oid) || '; ' FROM pg_trigger WHERE tgrelid = objid
         UNION ALL SELECT pg_get_ruledef(oid) || ' ' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''))
      FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement

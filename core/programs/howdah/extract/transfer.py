@@ -109,7 +109,7 @@ def require_load_space(live: Connection, sizes: Dict[str, int]) -> None:
 
 
 def await_tools(processes: List["subprocess.Popen[bytes]"], folders: List[str]) -> None:
-    """Terminates them before they fill one of these disks. The unit's time limit bounds the wait."""
+    """Terminates them before they fill one of these disks."""
     try:
         for process in reversed(processes):
             while process.poll() is None:

@@ -4,7 +4,9 @@ from typing import Dict, Iterator, List, Optional, Set
 
 from howdah.compare.access import Access, AccessComparison, Gains, gains_text, read_access
 from howdah.compare.catalog import PUBLIC, Roles, Securable
+from howdah.compare.data import changed_columns
 from howdah.compare.differences import Differences
+from howdah.compare.left_out import left_out
 from howdah.compare.levels import Levels
 from howdah.compare.settings import Settings, setting_changes
 from howdah.migrate.catalog import databases_of
@@ -45,6 +47,8 @@ class Behavior:
 
     def compare(self, origin: Origin, copy: str) -> None:
         access, settings = self.access_in(origin, copy), Settings(TARGET, "postgres", origin.custom)
+        self.differences.add("columns", origin.name, changed_columns(origin.database, Database(TARGET, copy)))
+        self.differences.add("not-copied", origin.name, left_out(origin.database, Database(TARGET, copy)))
         comparison, levels = AccessComparison(origin.access, access), Levels(access)
         for login, earlier in self.namesakes(origin).items():
             gained: Gains = {}

@@ -20,13 +20,20 @@ from howdah.migrate.restore import restore
 from howdah.migrate.roles import OF_SERVER, Memberships, is_copied, roles_reaching_outside, roles_to_copy, source_roles, target_roles
 from howdah.migrate.servers import SOURCE, TARGET
 from howdah.migrate.writers import obstacles
-from howdah.server.connection import Database, Row
+from howdah.server.connection import Database, Row, Server
 from howdah.server.member import MEMBER
 
 FINDINGS: List[Row] = []
 RESERVED = ("postgres", "template0", "template1")
 MONEY_SQL = """EXISTS (SELECT FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
     WHERE attrelid >= 16384 AND ARRAY[t.oid, typelem, typbasetype] && ARRAY['money'::regtype::oid])"""
+# Their values are positions or counters of the source's server.
+SERVER_VALUES_SQL = """SELECT nspname || '.' || relname || '.' || attname AS shown, CASE WHEN atttypid = 'oid'::regtype THEN format(
+    'SELECT EXISTS (SELECT FROM (SELECT %I AS id FROM ONLY %s LIMIT 1000) AS s JOIN pg_class c ON c.oid = id WHERE id >= 16384)', attname, attrelid::regclass)
+    ELSE 'SELECT true' END AS query
+FROM pg_attribute JOIN pg_class c ON c.oid = attrelid JOIN pg_namespace n ON n.oid = relnamespace
+WHERE c.oid >= 16384 AND relkind = 'r' AND NOT relispartition AND relpersistence <> 't' AND attnum > 0 AND NOT attisdropped AND {0}
+    AND atttypid::regtype::text IN ('oid', 'xid', 'xid8', 'txid_snapshot', 'pg_snapshot', 'pg_lsn', 'tid') ORDER BY 1""".format(NOT_OF_EXTENSION % ("pg_class", "c.oid"))
 
 
 def note(kind: str, subject: str, examples: Sequence[str]) -> None:
@@ -132,6 +139,8 @@ def check_database(name: str, like: Row) -> int:
         UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE datoid = {1} AND NOT starts_with(slot_name::text, '{0}_')
         UNION ALL SELECT 'options of a user mapping for ' || srvname FROM pg_user_mappings
             WHERE umoptions IS NULL AND current_setting('is_superuser') = 'off'""".format(REQUEST["prefix"], like["oid"]), name))
+    note("server-values", name, [row["shown"] for row in SOURCE.rows(SERVER_VALUES_SQL, name)[:200]
+                                 if SOURCE.attempt(PLANNING_SQL + row["query"], name).stdout.strip() == "t"])
     if REQUEST["online"]:
         unchecked = SOURCE.rows("SELECT conname, conrelid::regclass::text AS relation, pg_get_expr(conbin, conrelid) AS condition FROM pg_constraint "
                                 "WHERE contype = 'c' AND NOT convalidated AND conrelid <> 0 AND has_table_privilege(conrelid, 'SELECT')", name)
@@ -169,11 +178,20 @@ def check_replication() -> None:
         "%s = %d" % (limit, found[used] - own + needed) for limit, used in [("max_replication_slots", "slots"), ("max_wal_senders", "senders")]
         if found[limit] < found[used] - own + needed])
     note("privilege", min(REQUEST["databases"]), ["REPLICATION"] * (not found["can_replicate"]))
+    note("transaction", "", SOURCE.column("""SELECT 'prepared transaction ' || gid FROM pg_prepared_xacts UNION ALL SELECT 'session ' || pid
+        FROM pg_stat_activity WHERE backend_xid IS NOT NULL AND (xact_start < now() - interval '1 minute' OR xact_start IS NULL AND age(backend_xid) > 10000)"""))
     note("wal-limit", "", ["max_slot_wal_keep_size"] * (found["keep"] in (None, "-1")))
     workers = int(TARGET.value("count(*) FROM pg_subscription WHERE subenabled")) - own + needed
     limits = [("max_logical_replication_workers", workers), ("max_worker_processes", workers + 2),
               ("max_active_replication_origins" if TARGET.version >= 18 else "max_replication_slots", workers)]
     note("target-setting", "", ["%s: %d" % (name, least) for name, least in limits if int(TARGET.execute("SHOW " + name)) < least])
+
+
+def server_privileges(server: Server) -> List[str]:
+    parameters = "UNION ALL SELECT 'PARAMETER ' || parname, paracl FROM pg_parameter_acl" * (server.version >= 15)
+    return server.column("""SELECT concat_ws(' ', coalesce(rolname::text, 'PUBLIC'), privilege_type, 'ON', name)
+        FROM (SELECT 'TABLESPACE ' || spcname, spcacl FROM pg_tablespace %s) AS objects(name, acl) CROSS JOIN aclexplode(acl)
+        LEFT JOIN pg_roles ON oid = grantee WHERE rolsuper IS NOT TRUE""" % parameters)
 
 
 def check_roles(databases: Dict[str, Row]) -> None:
@@ -185,7 +203,7 @@ def check_roles(databases: Dict[str, Row]) -> None:
     own = SOURCE.value("session_user")  # it has its predefined roles for the migration
     note("membership", "", ["%(member)s IN %(group)s" % row for row in Memberships(databases).withheld if row["member"] != own or not OF_SERVER.match(row["group"])])
     note("attribute", "", ["%s %s" % (role["rolname"], name.upper()) for role in roles_to_copy() for name in ("createrole", "createdb")
-                           if role["rol" + name] and not role["rolsuper"]])
+                           if role["rol" + name] and not role["rolsuper"]] + sorted(set(server_privileges(SOURCE)) - set(server_privileges(TARGET))))
 
 
 def check(defaults: Row, is_leader: bool) -> Row:

@@ -18,7 +18,7 @@ from howdah.migrate.restore import refresh, restore
 from howdah.migrate.servers import SOURCE, TARGET
 from howdah.process import Stop
 from howdah.server.connection import Database, Row
-from howdah.server.loading import copy_sequences
+from howdah.server.loading import copy_sequences, keep_extension_owners
 from howdah.server.member import MEMBER
 from howdah.server.sql import sql_name, sql_string
 
@@ -57,6 +57,7 @@ def fill(origin: Origin, copy: str, archive: str, tick: Optional[Callable[[], No
         print(failures, end="")
         raise TARGET.failure(failures, copy)
     change_owner(origin, copy)
+    keep_extension_owners(origin.database, Database(TARGET, copy), {origin.like["owner"]: origin.owner})
 
 
 def load_copy(origin: Origin) -> None:
@@ -96,6 +97,11 @@ def complete_offline_copy(origin: Origin) -> Found:
 
 def analyze(database: str) -> None:
     run_tool(TARGET, "vacuumdb", copy_name(database), ["--analyze-only", "--quiet", "--jobs=%d" % REQUEST["jobs"]])
+    # Neither vacuumdb nor autovacuum analyzes a partitioned table. Without ONLY, ANALYZE includes the tables below it.
+    only, condition = ("ONLY ", "true") if TARGET.version >= 18 else ("", "NOT relispartition")
+    parents = TARGET.column("SELECT oid::regclass::text FROM pg_class WHERE relkind = 'p' AND " + condition, copy_name(database))
+    if parents:
+        TARGET.execute("".join("ANALYZE %s%s;\n" % (only, name) for name in parents), copy_name(database), None)
 
 
 def follow_source(origin: Origin) -> List[str]:

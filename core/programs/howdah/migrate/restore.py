@@ -10,7 +10,7 @@ from howdah.migrate.order import REQUEST
 from howdah.migrate.origin import Origin
 from howdah.migrate.servers import SOURCE, TARGET
 from howdah.server.connection import PSQL, Database
-from howdah.server.loading import called_functions, pin_sql, refresh_views, search_path_of
+from howdah.server.loading import called_functions, checked_tables, pin_sql, refresh_views, search_path_of
 from howdah.server.sql import sql_string, tool_error
 
 # Creating one of these tables already looks into the functions that it calls.
@@ -33,12 +33,12 @@ def extensions_sql(database: str) -> str:
 
 
 def stages_of(origin: Origin, archive: str) -> List[Tuple[List[str], str]]:
-    """The entries of each run of pg_restore, and the SQL that follows it. The last one has the data and the privileges."""
+    """The entries of each run of pg_restore, and the SQL that follows it. The last one has the privileges."""
     entries = [line for line in entries_of(archive) if not is_entry(line, "MATERIALIZED VIEW DATA ")]
     prepare, functions = extensions_sql(origin.name), called_functions(origin.database)
     stages = [([line for line in entries if is_entry(line, "SCHEMA ")], prepare)] if prepare else []
     taken = {line for lines, _ in stages for line in lines}
-    if functions:
+    if functions or checked_tables(origin.database):
         pin = pin_sql(functions, search_path_of(origin.writing_settings(), origin.like["owner"]))
         tables = tuple("TABLE %s " % name for name in SOURCE.column(COMPUTING_TABLES_SQL, origin.name))
         stages.append(([], pin))
@@ -51,6 +51,10 @@ def stages_of(origin: Origin, archive: str) -> List[Tuple[List[str], str]]:
                 stages[-1][0].append(line)
                 taken.add(line)
                 has_functions = has_functions or is_entry(line, "FUNCTION |EXTENSION ")
+        checked = tuple("TABLE DATA %s %s " % table for table in checked_tables(origin.database))
+        early = [line for line in entries if is_entry(line, "TABLE DATA ") and not line.split(" ", 3)[3].startswith(checked)]
+        stages += [(early, "")] * bool(checked and early)
+        taken.update(early if checked else [])
     return stages + [([line for line in entries if line not in taken], "")]
 
 

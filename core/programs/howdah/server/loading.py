@@ -32,6 +32,42 @@ CALLED_SQL = """WITH RECURSIVE edges AS (
 SELECT p.oid::regprocedure::text FROM used JOIN pg_proc p ON class = 'pg_proc'::regclass AND p.oid = id WHERE """
 
 
+# A row's check constraints, domains and generated columns can call a function that reads another table.
+CHECKED_SQL = """WITH calling AS (SELECT classid, objid FROM pg_depend WHERE refclassid = 'pg_proc'::regclass
+    AND refobjid >= 16384 AND refobjid NOT IN (
+        SELECT objid FROM pg_depend WHERE classid = 'pg_proc'::regclass AND deptype = 'e')),
+checks AS (SELECT conrelid, contypid FROM pg_constraint
+    WHERE contype = 'c' AND (tableoid, oid) IN (SELECT * FROM calling))
+SELECT nspname AS schema, relname FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace
+WHERE relkind = 'r' AND relpersistence <> 't' AND c.oid IN (SELECT conrelid FROM checks
+    UNION ALL SELECT attrelid FROM pg_attribute JOIN checks ON atttypid = contypid AND contypid <> 0
+    UNION ALL SELECT adrelid FROM pg_attrdef d JOIN pg_attribute a ON (attrelid, attnum) = (adrelid, adnum)
+        WHERE to_jsonb(a) ->> 'attgenerated' = 's' AND (d.tableoid, d.oid) IN (SELECT * FROM calling))
+ORDER BY c.oid"""
+
+# ALTER EXTENSION cannot change the owner, and a dump does not keep it.
+EXTENSION_OWNERS_SQL = """WITH changed AS (UPDATE pg_extension e SET extowner = r.oid
+    FROM json_each_text(%s) JOIN pg_roles r ON rolname = value
+    WHERE extname = key AND extowner = 10 AND r.oid >= 16384 RETURNING e.tableoid AS class, e.oid AS id, extowner)
+INSERT INTO pg_shdepend SELECT d.oid, class, id, 0, 'pg_authid'::regclass, extowner, 'o'
+FROM changed, pg_database d WHERE datname = current_database();
+"""
+
+
+def checked_tables(database: Database) -> List[Tuple[str, str]]:
+    """Their rows are loaded after those of all other tables."""
+    return [(row["schema"], row["relname"]) for row in database.server.rows(CHECKED_SQL, database.name)]
+
+
+def keep_extension_owners(source: Database, target: Database, renamed: Dict[str, str]) -> None:
+    rows = source.server.rows(
+        "SELECT extname, rolname FROM pg_extension JOIN pg_roles r ON r.oid = extowner WHERE NOT rolsuper", source.name
+    )
+    owners = {row["extname"]: renamed.get(row["rolname"], row["rolname"]) for row in rows}
+    if owners:
+        target.server.execute(EXTENSION_OWNERS_SQL % sql_string(json.dumps(owners)), target.name)
+
+
 def called_functions(database: Database, relations: str = "IS NOT NULL") -> List[str]:
     """Those without a search path that a load of the relations can call. `relations` is a condition on their OID."""
     return sorted(database.server.column(CALLED_SQL % relations + LACKS_PATH, database.name))
