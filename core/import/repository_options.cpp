@@ -210,7 +210,9 @@ void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered)
         return;
     backup.fullSchedule = backup.differentialSchedule = QString();
     for (const CronJob &job : jobs) {
-        QString &schedule = job.command.contains(isFull) ? backup.fullSchedule : backup.differentialSchedule;
+        QString &schedule = job.command.contains(isFull)                  ? backup.fullSchedule
+                            : job.command.contains(QLatin1String("diff")) ? backup.differentialSchedule
+                                                                          : backup.incrementalSchedule;
         if (!job.command.contains(isBackup) || !schedule.isEmpty())
             continue;
         const QString cron = job.fields.join(QLatin1Char(' '));
@@ -222,10 +224,6 @@ void takeBackupJobs(const std::vector<CronJob> &jobs, Gathered &gathered)
             continue;
         }
         job.source.mark();
-        if (!job.command.contains(isFull) && !job.command.contains(QLatin1String("diff")))
-            gathered.notes << ImportText::tr(
-                                  "The incremental backup scheduled at \"%1\" was imported as a differential backup.")
-                                  .arg(cron);
     }
 }
 

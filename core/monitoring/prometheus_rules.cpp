@@ -88,8 +88,9 @@ std::vector<RuleFields> backupDeadlines(const Project &project, const AlertLimit
                      {QStringLiteral("seconds"), QString::number(*gap + limits.backupOverdueHours * 3600LL)}});
         };
         add(true, longestScheduleGap({repository.fullSchedule}));
-        if (!repository.differentialSchedule.isEmpty())
-            add(false, longestScheduleGap({repository.fullSchedule, repository.differentialSchedule}));
+        if (!repository.differentialSchedule.isEmpty() || !repository.incrementalSchedule.isEmpty())
+            add(false, longestScheduleGap(
+                           {repository.fullSchedule, repository.differentialSchedule, repository.incrementalSchedule}));
     }
     return deadlines;
 }
@@ -173,6 +174,8 @@ RuleFields ruleThresholds(const Project &project)
                       {QStringLiteral("leaderless"), QString::number(std::min(ttl + 30, longestElection))},
                       {QStringLiteral("maximum_lag"), QString::number(project.patroni.maximumLagOnFailover)},
                       {QStringLiteral("restore_tests"), restoreTestDeadline(project)}};
+    const int objective = project.backup.type == RepositoryType::None ? 0 : project.backup.restoreObjectiveMinutes;
+    fields.insert(QStringLiteral("restore_objective"), objective > 0 ? QString::number(objective * 60) : QString());
     for (const AlertThreshold &threshold : alertThresholds())
         fields.insert(QLatin1String(threshold.key), QString::number(project.thresholds.*threshold.value));
     return fields;

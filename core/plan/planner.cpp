@@ -12,10 +12,12 @@
 #include "core/plan/recipes/company_ca_recipe.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/metrics/metrics_recipe.h"
+#include "core/plan/recipes/os/huge_pages_recipe.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/patroni/removed_member.h"
+#include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -167,9 +169,9 @@ void askForBackups(const Project &project, FactRequest &request)
 {
     const ClusterPaths paths(project.cluster);
     // Also of a project without backups: it may have had some.
-    for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"}) {
-        request.files << ClusterPaths::unitFile(paths.backupTimer(QLatin1String(type)));
-        request.units << paths.backupTimer(QLatin1String(type));
+    for (const QString &timer : backupTimers(project)) {
+        request.files << ClusterPaths::unitFile(timer);
+        request.units << timer;
     }
     if (project.backup.type != RepositoryType::None) {
         request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestHere)
@@ -325,6 +327,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planOtherServers(context, builder);
     planRequirements(context, builder);
     planWatchdog(context, builder);
+    planHugePages(context, builder);
     planRepositoryChange(context, builder);
     planPeerSite(context, builder);
     planMemberChecks(context, builder);
@@ -337,6 +340,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planHaproxy(context, builder);
     planReloadWatch(context, builder);
     planBackups(context, builder);
+    planBackupServers(context, builder);
     planVirtualIp(context, builder);
     planRepositoryAccess(context, builder);
     planRestoreTests(context, builder);

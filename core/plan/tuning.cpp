@@ -71,13 +71,28 @@ void addCron(const PostgresSettings &postgres, QMap<QString, QString> &parameter
     }
 }
 
+/// Each autovacuum worker gets the budget that PostgreSQL gives all of them, but less memory.
+void addScaledParameters(const HostSize &size, const ServerBuild &build, QMap<QString, QString> &parameters)
+{
+    const int workers = parameters.value(QStringLiteral("autovacuum_max_workers")).toInt();
+    parameters.insert(QStringLiteral("autovacuum_vacuum_cost_limit"), QString::number(200 * workers));
+    parameters.insert(QStringLiteral("autovacuum_work_mem"),
+                      inMegabytes(std::clamp(size.memory / 8 / workers, 16 * megabyte, gigabyte)));
+    // A vendor's build may lack LZ4, and would then not start.
+    if (build.version >= 15 && build.source != PackageSource::Custom)
+        parameters.insert(QStringLiteral("wal_compression"), QStringLiteral("lz4"));
+    if (build.version >= 18)
+        parameters.insert(QStringLiteral("io_workers"), QString::number(std::clamp(size.cores / 4, 3, 32)));
+}
+
 } // namespace
 
-QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSettings &postgres)
+QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSettings &postgres, const ServerBuild &build)
 {
+    const bool isScaled = postgres.tuning == Tuning::Scaled;
     const bool timescale = allExtensions(postgres).contains(QStringLiteral("timescaledb"));
     const int cores = std::max(1, size.cores);
-    const int perGather = std::max(1, (cores + 1) / 2);
+    const int perGather = std::clamp((cores + 1) / 2, 1, isScaled ? 8 : cores);
     const qint64 memory = std::max(size.memory, 256 * megabyte);
     const qint64 sharedBuffers = memory / 4;
     // A quarter of the memory shared out over the connections and each one's parallel workers.
@@ -125,6 +140,8 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
         parameters.insert(QStringLiteral("timescaledb.telemetry_level"), QStringLiteral("off"));
     }
     addCron(postgres, parameters);
+    if (isScaled)
+        addScaledParameters(size, build, parameters);
 
     // The slot of a member that is away must not fill the leader's disk. Past this, the member needs the archive, or is copied anew; a subscriber
     // would be lost.

@@ -14,8 +14,14 @@ struct HostSize {
     bool operator==(const HostSize &) const = default;
 };
 
+struct ServerBuild {
+    int version = 0; ///< major; 0 leaves out the parameters that only some versions have
+    PackageSource source = PackageSource::Distribution;
+};
+
 /// PostgreSQL parameters for hosts of this size, by the rules of timescaledb-tune, with the project's own on top.
 /// Values are in PostgreSQL's own notation ("512MB").
-[[nodiscard]] QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSettings &postgres);
+[[nodiscard]] QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSettings &postgres,
+                                                     const ServerBuild &build = {});
 
 } // namespace howdah

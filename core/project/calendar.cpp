@@ -38,7 +38,8 @@ std::optional<std::vector<int>> daysOf(const QString &text)
 
 bool readTime(const QString &text, CalendarEvent &event)
 {
-    static const QRegularExpression form(QStringLiteral(R"(\A(\*|\d{1,2}(?:,\d{1,2})*):(\d{2})(?::00)?\z)"));
+    static const QRegularExpression form(
+        QStringLiteral(R"(\A(\*|\d{1,2}/[1-9]\d?|\d{1,2}(?:,\d{1,2})*):(\d{2})(?::00)?\z)"));
     const QRegularExpressionMatch match = form.match(text);
     if (!match.hasMatch() || match.captured(2).toInt() > 59)
         return false;
@@ -46,6 +47,11 @@ bool readTime(const QString &text, CalendarEvent &event)
     if (match.captured(1) == QLatin1String("*")) {
         event.hours = {-1};
         return true;
+    }
+    if (const QStringList repeated = match.captured(1).split(QLatin1Char('/')); repeated.size() == 2) {
+        for (int hour = repeated.first().toInt(); hour < 24; hour += repeated.last().toInt())
+            event.hours.push_back(hour);
+        return !event.hours.empty();
     }
     for (const QString &hour : match.captured(1).split(QLatin1Char(','))) {
         if (hour.toInt() > 23)

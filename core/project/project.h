@@ -145,6 +145,12 @@ enum class Listen {
     All      ///< at every address that a host has, also at one that moves among them
 };
 
+/// The formulas of the computed parameters.
+enum class Tuning {
+    Basic, ///< those of release 0.9
+    Scaled ///< they also suit hosts with many cores; in new projects
+};
+
 struct PostgresSettings {
     int version = 0; ///< major; 0 = what the package source offers
     int port = 5432;
@@ -172,6 +178,8 @@ struct PostgresSettings {
     LdapSettings ldap{};
     QString
         tablespaceCluster{}; ///< the name in the tablespaces' directories, which two sites share; "" = this cluster's
+    Tuning tuning = Tuning::Basic;
+    bool hugePages = false; ///< the kernel provides huge pages for the shared memory of each member
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };
@@ -270,6 +278,7 @@ struct RepositorySettings {
     int retainDifferential = 14;
     QString fullSchedule = QStringLiteral("Sun *-*-* 01:00:00"); ///< systemd OnCalendar; "" = none
     QString differentialSchedule = QStringLiteral("Mon..Sat *-*-* 01:00:00");
+    QString incrementalSchedule{};
     bool operator==(const RepositorySettings &) const = default;
 };
 
@@ -290,6 +299,8 @@ struct RestoreTestSettings {
     QString host;                                  ///< "" = a member that has enough space, preferably a replica
     QString sql;                                   ///< run after pg_amcheck; an error fails the test
     QString database = QStringLiteral("postgres"); ///< in which `sql` runs
+    QString directory{};                           ///< for the restored data; "" = next to the member's
+    int timeLimitMinutes = 7200;                   ///< for each repository; new projects get a day
     bool operator==(const RestoreTestSettings &) const = default;
 };
 
@@ -318,6 +329,10 @@ struct BackupSettings : RepositorySettings {
     CloneSource source;
     int startFromRepository = 1; ///< the repository that startFromBackup reads: 1 or 2
     EarlierRepository startFrom{};
+    bool fromReplica = false;
+    int serverPort = 8432;            ///< of pgBackRest's TLS server, with fromReplica
+    QMap<QString, QString> options{}; ///< see backup_options.h
+    int restoreObjectiveMinutes = 0;  ///< 0 = none
     bool operator==(const BackupSettings &) const = default;
 };
 

@@ -27,6 +27,16 @@ QStringList storeIdentity(const RepositorySettings &repository)
 
 } // namespace
 
+QStringList backupTimers(const Project &project)
+{
+    QStringList timers;
+    for (const Repository &repository : {repositoryOf(project, 1), repositoryOf(project, 2)}) {
+        for (const auto &[type, schedule] : repository.schedules())
+            timers << repository.timer(project.cluster, type);
+    }
+    return timers;
+}
+
 QString locationText(const RepositorySettings &repository)
 {
     switch (repository.type) {

@@ -21,7 +21,7 @@ struct Repository : RepositorySettings {
     {
         return QStringLiteral("pgbackrest_") + cluster + (number == 1 ? QString() : QStringLiteral("_repo2"));
     }
-    /// `backupType`: "full", "diff", or "" for the template unit.
+    /// `backupType`: "full", "diff", "incr", or "" for the template unit.
     [[nodiscard]] QString service(const QString &cluster, const QString &backupType = {}) const
     {
         return QStringLiteral("%1@%2.service").arg(unitPrefix(cluster), backupType);
@@ -29,6 +29,13 @@ struct Repository : RepositorySettings {
     [[nodiscard]] QString timer(const QString &cluster, const QString &backupType) const
     {
         return QStringLiteral("%1_%2.timer").arg(unitPrefix(cluster), backupType);
+    }
+    /// Each backup type with its schedule, which is empty if the project has none.
+    [[nodiscard]] std::vector<std::pair<QString, QString>> schedules() const
+    {
+        return {{QStringLiteral("full"), fullSchedule},
+                {QStringLiteral("diff"), differentialSchedule},
+                {QStringLiteral("incr"), incrementalSchedule}};
     }
     /// "backup2/s3-key" for secret_name::s3Key.
     [[nodiscard]] QString secret(const char *nameInFirst) const
@@ -55,6 +62,9 @@ struct Repository : RepositorySettings {
         return {repositoryOf(project, 1)};
     return {repositoryOf(project, 1), repositoryOf(project, 2)};
 }
+
+/// Also those of a repository or a schedule that the project no longer has.
+[[nodiscard]] QStringList backupTimers(const Project &project);
 
 /// For people: "S3 bucket backups at s3.example.com", "/pgbackrest".
 [[nodiscard]] QString locationText(const RepositorySettings &repository);

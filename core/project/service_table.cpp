@@ -3,6 +3,7 @@
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/cluster_paths.h"
+#include "core/project/huge_pages.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/monitoring/monitoring_names.h"
 #include "core/project/services.h"
@@ -33,6 +34,11 @@ QString reloadWatchUnit(const Project &project)
     return QStringLiteral("reload_watch_%1.service").arg(project.cluster);
 }
 
+QString backupServerUnit(const Project &project)
+{
+    return QStringLiteral("pgbackrest_server_%1.service").arg(project.cluster);
+}
+
 } // namespace
 
 // Members connect to the client ports of the load balancers to verify a deployment.
@@ -51,7 +57,7 @@ const std::vector<ClusterService> &clusterServices()
              [](const Project &p) {
                  const ClusterPaths paths(p.cluster);
                  return QStringList{ClusterPaths::unitFile(paths.patroniUnit()), accessStateFile(p.cluster),
-                                    ldapAuthorityFile(p.cluster), paths.patroniConfig()};
+                                    ldapAuthorityFile(p.cluster), hugePagesFile(p.cluster), paths.patroniConfig()};
              },
          .package = Component::Patroni,
          .ports = {{PortUser::Postgres,
@@ -183,6 +189,30 @@ const std::vector<ClusterService> &clusterServices()
              "howdah::Plan",
              "A hang of this member is not detected, and the member neither fences itself nor ends a fence."),
          .ownTasks = {Remove}},
+        {.id = ServiceId::BackupServer,
+         .name = "backup-server",
+         .title = QT_TRANSLATE_NOOP("howdah::Plan", "pgBackRest server"),
+         .runsOn =
+             [](const Project &p, const Host &host) {
+                 return p.backup.fromReplica && p.backup.type != RepositoryType::None && host.has(Role::Postgres)
+                        && !p.isForeign();
+             },
+         .units = [](const Project &p) { return QStringList{backupServerUnit(p)}; },
+         .files =
+             [](const Project &p) {
+                 return QStringList{QStringLiteral("/etc/pgbackrest-server_%1.conf").arg(p.cluster),
+                                    ClusterPaths::unitFile(backupServerUnit(p))};
+             },
+         .package = Component::PgBackRest,
+         .ports = {{PortUser::BackupServer,
+                    QT_TRANSLATE_NOOP("howdah::Plan", "pgBackRest server"),
+                    "backup.server_port",
+                    PortSetting([](auto &p) -> auto & { return p.backup.serverPort; }),
+                    "pgbackrest",
+                    {Members}}},
+         .whileStopped =
+             QT_TRANSLATE_NOOP("howdah::Plan", "Backups read the files of another replica, or of the leader."),
+         .ownTasks = {Install}},
         {.id = ServiceId::ReloadWatch,
          .name = "reload-watch",
          .title = QT_TRANSLATE_NOOP("howdah::Plan", "HAProxy reload watch"),

@@ -15,6 +15,7 @@ enum class ServiceId {
     PgBouncer,
     Keepalived,
     MemberCheck,
+    BackupServer,
     ReloadWatch,
     NodeExporter,
     Alertmanager,
@@ -33,6 +34,7 @@ enum class PortUser {
     HaproxyMetrics,
     PoolerPrimary,
     PoolerReplicas,
+    BackupServer,
     NodeMetrics,
     Alertmanager,
     Prometheus

@@ -8,6 +8,8 @@ Project projectWithSuggestedSettings(FailoverPreset preset)
     applyPreset(preset, project.patroni);
     project.patroni.selfFencing = true;
     project.postgres.privateDatabases = true;
+    project.postgres.tuning = Tuning::Scaled;
+    project.backup.test.timeLimitMinutes = suggestedTestMinutes;
     recordStatements(project.postgres);
     return project;
 }

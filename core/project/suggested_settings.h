@@ -4,6 +4,8 @@
 
 namespace howdah {
 
+inline constexpr int suggestedTestMinutes = 24 * 60;
+
 /// What the wizard and `howdahctl new` propose. It is written into the new project, because the defaults of the file format never change.
 [[nodiscard]] Project projectWithSuggestedSettings(FailoverPreset preset = presetOfNewProjects);
 /// Its PostgreSQL parameters, which record slow statements.

@@ -58,6 +58,13 @@ Command Command::within(std::chrono::seconds limit) const
     return copy;
 }
 
+Command Command::whileAdvancing() const
+{
+    Command copy = within(noTimeLimit);
+    copy.mustAdvance_ = true;
+    return copy;
+}
+
 Command Command::detached(QString unit) const
 {
     Command copy = *this;

@@ -24,6 +24,9 @@ enum class CommandMode {
 /// With this status the command of a CommandMode::Reboot says that no restart was needed: it counts as done.
 inline constexpr int noRebootNeeded = 75;
 
+/// For a wait whose work has a watch of its own.
+inline constexpr std::chrono::hours noTimeLimit{24 * 365};
+
 /// One command for one host, as a value: what the plan shows is what is run, to the character.
 /// Arguments are quoted once, here. Secrets cannot get into the arguments (there is no conversion); they travel in the
 /// input, which is sent on stdin and shown masked. Detached commands take no input.
@@ -40,7 +43,9 @@ public:
     [[nodiscard]] Command withInput(QByteArray bytes) const;           ///< appends to stdin
     [[nodiscard]] Command withSecretInput(const Secret &secret) const; ///< appends to stdin; display() shows the mask
     [[nodiscard]] Command within(
-        std::chrono::seconds limit) const;              ///< after that the command is ended with ErrorKind::Timeout
+        std::chrono::seconds limit) const; ///< after that the command is ended with ErrorKind::Timeout
+    /// No time limit: the engine ends it when its processes have stopped reading, writing and computing.
+    [[nodiscard]] Command whileAdvancing() const;
     [[nodiscard]] Command detached(QString unit) const; ///< CommandMode::Detached as `howdah-<unit>.service`
     [[nodiscard]] Command outlivingRun() const;         ///< a detached command that continues when its run is stopped
     [[nodiscard]] Command reboot() const;               ///< CommandMode::Reboot
@@ -54,6 +59,7 @@ public:
     [[nodiscard]] const QString &user() const { return user_; }
     [[nodiscard]] CommandMode mode() const { return mode_; }
     [[nodiscard]] bool outlivesRun() const { return outlivesRun_; }
+    [[nodiscard]] bool mustAdvance() const { return mustAdvance_; }
     [[nodiscard]] const QString &unit() const { return unit_; }
     [[nodiscard]] std::chrono::seconds limit() const { return limit_; }
     [[nodiscard]] const QString &label() const { return label_; }
@@ -89,6 +95,7 @@ private:
     std::chrono::seconds limit_{60};
     CommandMode mode_ = CommandMode::Direct;
     bool outlivesRun_ = false;
+    bool mustAdvance_ = false;
     QString unit_;
     QString label_;
     QString started_; ///< see startedBy()

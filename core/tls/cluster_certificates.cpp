@@ -10,6 +10,7 @@
 #include "core/tls/tls_text.h"
 
 #include <QDir>
+#include <QUuid>
 #include <algorithm>
 
 namespace howdah {
@@ -140,8 +141,12 @@ Result<> issueForHost(const Project &project, const QString &host, const Identit
                       Secrets &secrets, const QDateTime &now)
 {
     const bool isPooler = host != hostOfHolder(host);
-    CertificateWish wish{host.left(64), certificateNames(project, *project.findHost(hostOfHolder(host))),
-                         beginning(now), certificateDays, isPooler ? CertificateUse::Server : CertificateUse::Member};
+    // The backup server admits members by name, and reads no revocation list. So no two of their certificates have the same name.
+    const bool isUnique = project.backup.fromReplica && !isPooler && project.findHost(host)->has(Role::Postgres);
+    const QString name =
+        isUnique ? host.left(55) + u'@' + QUuid::createUuid().toString(QUuid::Id128).left(8) : host.left(64);
+    CertificateWish wish{name, certificateNames(project, *project.findHost(hostOfHolder(host))), beginning(now),
+                         certificateDays, isPooler ? CertificateUse::Server : CertificateUse::Member};
     const Result<Identity> made = issueCertificate(authority, wish, key);
     if (!made)
         return fail(made.error());

@@ -23,7 +23,7 @@ QString expandScript(const QString &name, QStringList &included)
     static const QRegularExpression comment(QStringLiteral(R"(^[ \t]*#.*\n)"), QRegularExpression::MultilineOption);
     static const QRegularExpression leadingBlankLines(QStringLiteral(R"(\A\n+)"));
     static const QRegularExpression shellReference(
-        QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/\S+/([\w.]+)\)")re"),
+        QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/(?|programs/(howdah/[\w./]+)|\S+/([\w.]+))\)")re"),
         QRegularExpression::MultilineOption);
 
     QFile file(QStringLiteral(":/scripts/") + name);

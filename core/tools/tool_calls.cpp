@@ -26,10 +26,10 @@ Command psqlCall(const QString &binDir, int port, const QString &database)
                                        QString::number(port), QStringLiteral("-d"), database});
 }
 
-Command pgbackrestCall(const QString &stanza, int port, const QStringList &arguments)
+Command pgbackrestCall(const QString &stanza, int port, const QStringList &arguments, const QStringList &launcher)
 {
-    return inMaintenanceSession(port, QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + stanza}
-                                          + arguments);
+    return inMaintenanceSession(
+        port, launcher + QStringList{QStringLiteral("pgbackrest"), QStringLiteral("--stanza=") + stanza} + arguments);
 }
 
 Command patronictlCall(const QString &config, const QStringList &arguments)

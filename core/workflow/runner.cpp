@@ -171,6 +171,7 @@ private:
             options_.starting(prepared.plan);
 
         ExecutorOptions limits = options_.limits;
+        limits.stallLimit = std::chrono::seconds(prepared.project.thresholds.stallSeconds);
         limits.mayBegin = [this] { return !options_.window.isOver(QDateTime::currentDateTimeUtc()); };
         limits.poll = [this](const std::stop_token &stop) { return session_.poll(stop); };
         limits.problemsIn = [&](const ClusterFacts &facts) { return clusterProblems(prepared.project, facts); };

@@ -2352,16 +2352,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>eine Wiederherstellung endet an der Lücke, und alle späteren Transaktionen gehen verloren</translation>
     </message>
     <message>
-        <source>Backups: only the newest 128 GiB of WAL were checked for gaps.</source>
-        <translation>Backups: Nur die neuesten 128 GiB WAL wurden auf Lücken geprüft.</translation>
-    </message>
-    <message>
         <source>more than 128 GiB of WAL has been written since backup %1</source>
         <translation>seit Backup %1 wurden mehr als 128 GiB WAL geschrieben</translation>
-    </message>
-    <message>
-        <source>Take backups more often; this also shortens a restore.</source>
-        <translation>Erstellen Sie häufiger Backups; das verkürzt auch eine Wiederherstellung.</translation>
     </message>
     <message>
         <source>Backups: the archive contains timeline %1, but the cluster is on timeline %2.</source>
@@ -3243,6 +3235,54 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>%1 is not streaming (state: in archive recovery).</source>
         <translation>%1 streamt nicht (Zustand: in archive recovery).</translation>
     </message>
+    <message>
+        <source>Backups: the incremental backup scheduled for %1 was missed; the last backup finished at %2.</source>
+        <translation>Backups: Das für %1 geplante inkrementelle Backup wurde versäumt; das letzte Backup endete um %2.</translation>
+    </message>
+    <message>
+        <source>Backups: %1 was read on the leader, not on a replica.</source>
+        <translation>Backups: %1 wurde auf dem Leader gelesen, nicht auf einem Replikat.</translation>
+    </message>
+    <message>
+        <source>Check that a replica streams, and has the leader’s version of pgBackRest.</source>
+        <translation>Prüfen Sie, ob ein Replikat streamt und dieselbe pgBackRest-Version wie der Leader hat.</translation>
+    </message>
+    <message>
+        <source>Backups: not all WAL has been checked for gaps yet.</source>
+        <translation>Backups: Noch nicht das gesamte WAL wurde auf Lücken geprüft.</translation>
+    </message>
+    <message>
+        <source>Each check covers up to 96 GiB more. Incremental backups also shorten a restore.</source>
+        <translation>Jede Prüfung erfasst bis zu 96 GiB mehr. Inkrementelle Backups verkürzen außerdem eine Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>The data files alone take %1, so no schedule meets the objective. Use faster disks or a closer repository, or raise the objective.</source>
+        <translation>Schon die Datendateien benötigen %1, daher erfüllt kein Zeitplan das Ziel. Verwenden Sie schnellere Festplatten oder ein näheres Repository, oder erhöhen Sie das Ziel.</translation>
+    </message>
+    <message>
+        <source>Take a backup now. At the recent WAL rate, even hourly backups do not meet the objective.</source>
+        <translation>Erstellen Sie jetzt ein Backup. Bei der aktuellen WAL-Rate erfüllen selbst stündliche Backups das Ziel nicht.</translation>
+    </message>
+    <message>
+        <source>Take a backup now. At the recent WAL rate, %1: &quot;%2&quot; meets the objective.</source>
+        <translation>Erstellen Sie jetzt ein Backup. Bei der aktuellen WAL-Rate erfüllt %1: &quot;%2&quot; das Ziel.</translation>
+    </message>
+    <message>
+        <source>Backups: a restore would take %1, but the objective is %2 min.</source>
+        <translation>Backups: Eine Wiederherstellung würde %1 dauern, das Ziel sind aber %2 min.</translation>
+    </message>
+    <message>
+        <source>it would restore %1 of data and replay %2 of WAL</source>
+        <translation>sie würde %1 Daten wiederherstellen und %2 WAL einspielen</translation>
+    </message>
+    <message>
+        <source>%1, in about %2 at the recent rate</source>
+        <translation>%1, bei der aktuellen Rate in etwa %2</translation>
+    </message>
+    <message>
+        <source>Backup or restore without progress (s)</source>
+        <translation>Backup oder Wiederherstellung ohne Fortschritt (s)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -3266,6 +3306,61 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>.</source>
         <comment>decimal mark</comment>
         <translation>,</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::BackupOptionText</name>
+    <message>
+        <source>the pgBackRest option %1 holds a secret</source>
+        <translation>die pgBackRest-Option %1 enthält ein Secret</translation>
+    </message>
+    <message>
+        <source>Remove it from the project file. Howdah keeps secrets in the secret store.</source>
+        <translation>Entfernen Sie sie aus der Projektdatei. Howdah bewahrt Secrets im Secret-Speicher auf.</translation>
+    </message>
+    <message>
+        <source>the pgBackRest option %1 can leave WAL or data out of the backups</source>
+        <translation>durch die pgBackRest-Option %1 können WAL oder Daten in den Backups fehlen</translation>
+    </message>
+    <message>
+        <source>Remove it.</source>
+        <translation>Entfernen Sie sie.</translation>
+    </message>
+    <message>
+        <source>Howdah manages the pgBackRest option %1</source>
+        <translation>Howdah verwaltet die pgBackRest-Option %1</translation>
+    </message>
+    <message>
+        <source>Remove it, and use the backup settings of the project.</source>
+        <translation>Entfernen Sie sie, und verwenden Sie die Backup-Einstellungen des Projekts.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a pgBackRest option that Howdah can check</source>
+        <translation>„%1“ ist keine pgBackRest-Option, die Howdah prüfen kann</translation>
+    </message>
+    <message>
+        <source>Correct its name. For one command, write for example restore.process-max.</source>
+        <translation>Korrigieren Sie den Namen. Für einen einzelnen Befehl schreiben Sie zum Beispiel restore.process-max.</translation>
+    </message>
+    <message>
+        <source>the pgBackRest option %1 names no repository of the project</source>
+        <translation>die pgBackRest-Option %1 nennt kein Repository des Projekts</translation>
+    </message>
+    <message>
+        <source>Start it with repo1-, or repo2- for the second repository.</source>
+        <translation>Beginnen Sie sie mit repo1-, oder mit repo2- für das zweite Repository.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid value of the pgBackRest option %2</source>
+        <translation>„%1“ ist kein gültiger Wert der pgBackRest-Option %2</translation>
+    </message>
+    <message>
+        <source>Use: %1</source>
+        <translation>Zulässig: %1</translation>
+    </message>
+    <message>
+        <source>the compression type %1 has no level %2</source>
+        <translation>der Kompressionstyp %1 hat keine Stufe %2</translation>
     </message>
 </context>
 <context>
@@ -3736,6 +3831,58 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>lag unknown</source>
         <translation>Rückstand unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 h %2 min</source>
+        <translation>%1 h %2 min</translation>
+    </message>
+    <message>
+        <source>at least %1</source>
+        <translation>mindestens %1</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>The time that a restore takes is unknown until a restore test has measured it.</source>
+        <translation>Die Dauer einer Wiederherstellung ist unbekannt, bis ein Wiederherstellungstest sie gemessen hat.</translation>
+    </message>
+    <message>
+        <source>had no WAL to measure</source>
+        <translation>hatten kein WAL zum Messen</translation>
+    </message>
+    <message>
+        <source>replayed %1 of WAL at %2/s</source>
+        <translation>spielten %1 WAL mit %2/s ein</translation>
+    </message>
+    <message>
+        <source>A restore to the present takes %1, for %2 of data and %3 of WAL. Basis: restore tests up to %4, which restored %5 at %6/s on %7, and %8.</source>
+        <translation>Eine Wiederherstellung bis zur Gegenwart dauert %1, für %2 Daten und %3 WAL. Grundlage: Wiederherstellungstests bis %4. Sie stellten %5 mit %6/s auf %7 wieder her und %8.</translation>
+    </message>
+    <message>
+        <source>a part of the WAL</source>
+        <translation>ein Teil des WAL</translation>
+    </message>
+    <message>
+        <source>pg_amcheck of at least %1 of %2 relations</source>
+        <translation>pg_amcheck für mindestens %1 von %2 Relationen</translation>
+    </message>
+    <message>
+        <source>%1; the time limit left out the rest</source>
+        <translation>%1; der Rest entfiel wegen des Zeitlimits</translation>
+    </message>
+    <message>
+        <source>the test stopped advancing</source>
+        <translation>der Test kam nicht mehr voran</translation>
+    </message>
+    <message>
+        <source>the directory in backup.test.directory does not exist</source>
+        <translation>das Verzeichnis in backup.test.directory existiert nicht</translation>
+    </message>
+    <message>
+        <source>Create or mount it on %1, then run the restore test again.</source>
+        <translation>Legen Sie es auf %1 an oder hängen Sie es ein, und wiederholen Sie dann den Wiederherstellungstest.</translation>
     </message>
 </context>
 <context>
@@ -5655,6 +5802,50 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>The source accepts writes. To see and accept them, repeat howdahctl migrate PROJECT cutover.</source>
         <translation>Die Quelle nimmt Schreibzugriffe an. Um die Unterschiede zu sehen und zu akzeptieren, wiederholen Sie howdahctl migrate PROJECT cutover.</translation>
     </message>
+    <message>
+        <source>no progress for %1 s, because %2 was suspended by a signal</source>
+        <translation>seit %1 s kein Fortschritt, weil %2 durch ein Signal angehalten wurde</translation>
+    </message>
+    <message>
+        <source>Find out what has suspended it, then try again.</source>
+        <translation>Finden Sie heraus, was den Prozess angehalten hat, und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>no progress for %1 s, because %2 was waiting for a disk or a network file system</source>
+        <translation>seit %1 s kein Fortschritt, weil %2 auf eine Festplatte oder ein Netzwerkdateisystem wartete</translation>
+    </message>
+    <message>
+        <source>Check the kernel log of the host (journalctl -k), then try again.</source>
+        <translation>Prüfen Sie das Kernel-Log des Hosts (journalctl -k), und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>no progress for %1 s, because %2 was waiting for a lock</source>
+        <translation>seit %1 s kein Fortschritt, weil %2 auf eine Sperre wartete</translation>
+    </message>
+    <message>
+        <source>End the transaction that holds the lock, then try again.</source>
+        <translation>Beenden Sie die Transaktion, die die Sperre hält, und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>no progress for %1 s, while %2 was receiving no data</source>
+        <translation>seit %1 s kein Fortschritt, während %2 keine Daten empfing</translation>
+    </message>
+    <message>
+        <source>Check the repository and the other members with howdahctl check, then try again.</source>
+        <translation>Prüfen Sie das Repository und die anderen Mitglieder mit howdahctl check, und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>the replica did not replay the WAL up to the start of the backup</source>
+        <translation>das Replikat hat das WAL nicht bis zum Beginn des Backups eingespielt</translation>
+    </message>
+    <message>
+        <source>Check its lag with howdahctl status, then try again.</source>
+        <translation>Prüfen Sie seinen Rückstand mit howdahctl status, und versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>the backup needs WAL segment %1, but archiving does not advance</source>
+        <translation>das Backup benötigt das WAL-Segment %1, aber die Archivierung kommt nicht voran</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Difference</name>
@@ -5701,10 +5892,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>In %1, the settings of %3 differ: %2.</source>
         <translation>In %1 weichen die Einstellungen von %3 ab: %2.</translation>
-    </message>
-    <message>
-        <source>Set them alike with ALTER ROLE, or in postgres.parameters.</source>
-        <translation>Gleichen Sie sie mit ALTER ROLE oder in postgres.parameters an.</translation>
     </message>
     <message>
         <source>The project declares them, or the members lack the locale.</source>
@@ -5757,6 +5944,26 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>In %1, this could not be read, and was not compared: %2.</source>
         <translation>In %1 war Folgendes nicht lesbar und wurde nicht verglichen: %2.</translation>
+    </message>
+    <message>
+        <source>Before a cutover, set them on the source with ALTER DATABASE or ALTER ROLE: the copy follows it. Otherwise use ALTER ROLE in the cluster.</source>
+        <translation>Setzen Sie sie vor einer Umschaltung auf der Quelle mit ALTER DATABASE oder ALTER ROLE: Die Kopie folgt ihr. Verwenden Sie andernfalls ALTER ROLE im Cluster.</translation>
+    </message>
+    <message>
+        <source>In %1, the columns of the inheritance child %2 have another order, other defaults or other NOT NULL constraints.</source>
+        <translation>In %1 haben die Spalten der erbenden Tabelle %2 eine andere Reihenfolge, andere Standardwerte oder andere NOT NULL-Constraints.</translation>
+    </message>
+    <message>
+        <source>Check that the applications name the columns in INSERT and COPY, and do not rely on SELECT *.</source>
+        <translation>Prüfen Sie, ob die Anwendungen die Spalten in INSERT und COPY nennen und sich nicht auf SELECT * verlassen.</translation>
+    </message>
+    <message>
+        <source>In %1, a dump does not keep these objects or changes: %2.</source>
+        <translation>In %1 enthält ein Dump diese Objekte oder Änderungen nicht: %2.</translation>
+    </message>
+    <message>
+        <source>If an application relies on one, repeat its statement in the copy.</source>
+        <translation>Wenn eine Anwendung darauf angewiesen ist, wiederholen Sie die jeweilige Anweisung in der Kopie.</translation>
     </message>
 </context>
 <context>
@@ -7407,10 +7614,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Howdah erstellt nur Rollen, die Eigentümer einer Datenbank sind. Erstellen Sie diese Rollen nach der Bereitstellung: %1.</translation>
     </message>
     <message>
-        <source>The incremental backup scheduled at &quot;%1&quot; was imported as a differential backup.</source>
-        <translation>Das inkrementelle Backup mit dem Zeitplan „%1“ wurde als differenzielles Backup importiert.</translation>
-    </message>
-    <message>
         <source>To import the member as an ordinary replica, remove the setting from a copy of the file.</source>
         <translation>Um das Mitglied als gewöhnliches Replikat zu importieren, entfernen Sie die Einstellung aus einer Kopie der Datei.</translation>
     </message>
@@ -7981,14 +8184,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Der Vergleich nennt den Zugriff, der verloren geht. Gewähren Sie ihn nach der Umschaltung.</translation>
     </message>
     <message>
-        <source>attributes that apply to the whole cluster are not copied: %1</source>
-        <translation>Attribute, die für den ganzen Cluster gelten, werden nicht kopiert: %1</translation>
-    </message>
-    <message>
-        <source>If a role needs one, run ALTER ROLE after the cutover.</source>
-        <translation>Falls eine Rolle eines braucht, führen Sie nach der Umschaltung ALTER ROLE aus.</translation>
-    </message>
-    <message>
         <source>the database %1 keeps settings of the source&apos;s server: %2</source>
         <translation>die Datenbank %1 behält Einstellungen des Quellservers: %2</translation>
     </message>
@@ -8019,6 +8214,30 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>in the database %1, tables without a key, or with forced row security, are copied during the downtime: %2</source>
         <translation>in der Datenbank %1 werden Tabellen ohne Schlüssel oder mit erzwungener Zeilensicherheit während der Ausfallzeit kopiert: %2</translation>
+    </message>
+    <message>
+        <source>attributes and privileges that apply to the whole cluster are not copied: %1</source>
+        <translation>Attribute und Rechte, die für den ganzen Cluster gelten, werden nicht kopiert: %1</translation>
+    </message>
+    <message>
+        <source>If a role needs one, run ALTER ROLE or GRANT after the cutover.</source>
+        <translation>Wenn eine Rolle eines davon benötigt, führen Sie nach der Umschaltung ALTER ROLE oder GRANT aus.</translation>
+    </message>
+    <message>
+        <source>in the database %1, columns hold OIDs of tables, transaction IDs or positions that are valid only on the source: %2</source>
+        <translation>in der Datenbank %1 enthalten Spalten OIDs von Tabellen, Transaktions-IDs oder Positionen, die nur auf der Quelle gelten: %2</translation>
+    </message>
+    <message>
+        <source>They are copied unchanged. If the application compares them with current ones, update them after the cutover.</source>
+        <translation>Sie werden unverändert kopiert. Wenn die Anwendung sie mit aktuellen Werten vergleicht, aktualisieren Sie sie nach der Umschaltung.</translation>
+    </message>
+    <message>
+        <source>replication starts only after these transactions on the source have ended: %1</source>
+        <translation>die Replikation beginnt erst, wenn diese Transaktionen auf der Quelle beendet sind: %1</translation>
+    </message>
+    <message>
+        <source>Commit them or roll them back. The copy waits for nine minutes, and then fails.</source>
+        <translation>Schließen Sie sie ab oder rollen Sie sie zurück. Die Kopie wartet neun Minuten und schlägt dann fehl.</translation>
     </message>
 </context>
 <context>
@@ -9641,10 +9860,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>geben Sie Speicherplatz frei oder vergrößern Sie die Festplatten</translation>
     </message>
     <message>
-        <source>It starts from that member’s files and downloads only what differs.</source>
-        <translation>Die Wiederherstellung geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede herunter.</translation>
-    </message>
-    <message>
         <source>%1 is not a replica during that time. If the restore fails, it must be reinitialized.</source>
         <translation>%1 ist in dieser Zeit kein Replikat. Schlägt die Wiederherstellung fehl, muss es neu initialisiert werden.</translation>
     </message>
@@ -10075,6 +10290,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>WAL file %1 is missing from the archive.</source>
         <translation>Die WAL-Datei %1 fehlt im Archiv.</translation>
+    </message>
+    <message>
+        <source>It starts from that member’s files and downloads only what differs. Without those files: %1</source>
+        <translation>Sie geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede. Ohne diese Dateien: %1</translation>
     </message>
 </context>
 <context>
@@ -12857,6 +13076,58 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Sessions that were opened before a reload of HAProxy do not follow a failover.</source>
         <translation>Sitzungen, die vor einem Neuladen von HAProxy geöffnet wurden, folgen keinem Failover.</translation>
     </message>
+    <message>
+        <source>Allow huge pages; PostgreSQL uses them from its next start</source>
+        <translation>Huge Pages zulassen; PostgreSQL nutzt sie ab dem nächsten Start</translation>
+    </message>
+    <message>
+        <source>Configure huge pages</source>
+        <translation>Huge Pages konfigurieren</translation>
+    </message>
+    <message>
+        <source>huge pages cannot be set up on %1, because it is a container and shares its kernel</source>
+        <translation>auf %1 können keine Huge Pages eingerichtet werden, weil der Host ein Container ist und seinen Kernel teilt</translation>
+    </message>
+    <message>
+        <source>turn off postgres.huge_pages, and provide the pages on the container&apos;s host</source>
+        <translation>schalten Sie postgres.huge_pages aus, und stellen Sie die Seiten auf dem Host des Containers bereit</translation>
+    </message>
+    <message>
+        <source>Stop providing huge pages; PostgreSQL keeps them until it stops</source>
+        <translation>Keine Huge Pages mehr bereitstellen; PostgreSQL behält sie bis zum Stopp</translation>
+    </message>
+    <message>
+        <source>the backup server would admit a revoked certificate that has the name %1</source>
+        <translation>der Backup-Server würde ein widerrufenes Zertifikat mit dem Namen %1 zulassen</translation>
+    </message>
+    <message>
+        <source>run howdahctl renew PROJECT with backup.from_replica set, which gives the members&apos; certificates new names</source>
+        <translation>führen Sie howdahctl renew PROJECT mit gesetztem backup.from_replica aus, damit die Zertifikate der Mitglieder neue Namen erhalten</translation>
+    </message>
+    <message>
+        <source>pgBackRest %1 on %2 cannot verify the certificate of a replica that is addressed by its IP address</source>
+        <translation>pgBackRest %1 auf %2 kann das Zertifikat eines Replikats nicht prüfen, das über seine IP-Adresse angesprochen wird</translation>
+    </message>
+    <message>
+        <source>install pgBackRest 2.53 or later on every member (PGDG has it), or turn off backup.from_replica</source>
+        <translation>installieren Sie pgBackRest 2.53 oder neuer auf jedem Mitglied (bei PGDG erhältlich), oder schalten Sie backup.from_replica aus</translation>
+    </message>
+    <message>
+        <source>Set up the backup server</source>
+        <translation>Backup-Server einrichten</translation>
+    </message>
+    <message>
+        <source>pgBackRest server</source>
+        <translation>pgBackRest-Server</translation>
+    </message>
+    <message>
+        <source>Backups read the files of another replica, or of the leader.</source>
+        <translation>Backups lesen die Dateien eines anderen Replikats oder des Leaders.</translation>
+    </message>
+    <message>
+        <source>Wait for a running backup</source>
+        <translation>Auf ein laufendes Backup warten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -13375,6 +13646,18 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Users: %1</source>
         <translation>Benutzer: %1</translation>
+    </message>
+    <message>
+        <source>Incremental: %1</source>
+        <translation>Inkrementell: %1</translation>
+    </message>
+    <message>
+        <source>Incremental backups to the second repository are no longer scheduled.</source>
+        <translation>Inkrementelle Backups in das zweite Repository sind nicht mehr geplant.</translation>
+    </message>
+    <message>
+        <source>Incremental backups are no longer scheduled.</source>
+        <translation>Inkrementelle Backups sind nicht mehr geplant.</translation>
     </message>
 </context>
 <context>
@@ -16139,12 +16422,28 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 von %2 wiederhergestellt</translation>
     </message>
     <message>
-        <source>Restored %1 of %2 at %3/s; about %4 left</source>
-        <translation>%1 von %2 mit %3/s wiederhergestellt; noch etwa %4</translation>
-    </message>
-    <message>
         <source>Try again shortly. On the host, `fuser -v %1/run.lock` shows the process that holds the lock.</source>
         <translation>Versuchen Sie es in Kürze erneut. Auf dem Host zeigt `fuser -v %1/run.lock` den Prozess, der die Sperre hält.</translation>
+    </message>
+    <message>
+        <source>Copied %1 at %2/s</source>
+        <translation>%1 mit %2/s kopiert</translation>
+    </message>
+    <message>
+        <source>Backed up %1 of %2</source>
+        <translation>%1 von %2 gesichert</translation>
+    </message>
+    <message>
+        <source>Replayed %1 of up to %2 of WAL</source>
+        <translation>%1 von bis zu %2 WAL eingespielt</translation>
+    </message>
+    <message>
+        <source>Copied %1 of about %2</source>
+        <translation>%1 von etwa %2 kopiert</translation>
+    </message>
+    <message>
+        <source>%1 at %2/s; about %3 left</source>
+        <translation>%1 mit %2/s; noch etwa %3</translation>
     </message>
 </context>
 <context>
@@ -20676,6 +20975,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Database %1, which belongs to %2, is not in the project.</source>
         <translation>Die Datenbank %1, die %2 gehört, ist nicht im Projekt.</translation>
     </message>
+    <message>
+        <source>Wait until %1 is running as a replica</source>
+        <translation>Warten, bis %1 als Replikat läuft</translation>
+    </message>
+    <message>
+        <source>wait until no backup is running</source>
+        <translation>warten, bis kein Backup mehr läuft</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -22464,10 +22771,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>„%1“ kann nicht für einen Benutzer gesetzt werden</translation>
     </message>
     <message>
-        <source>Use a parameter that a session can set, such as statement_timeout.</source>
-        <translation>Verwenden Sie einen Parameter, den eine Sitzung setzen kann, etwa statement_timeout.</translation>
-    </message>
-    <message>
         <source>the value of %1 contains a control character</source>
         <translation>der Wert von %1 enthält ein Steuerzeichen</translation>
     </message>
@@ -22638,6 +22941,34 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>List the names in the rule.</source>
         <translation>Führen Sie die Namen in der Regel auf.</translation>
+    </message>
+    <message>
+        <source>backups from a replica require the cluster&apos;s certificates</source>
+        <translation>Backups von einem Replikat benötigen die Zertifikate des Clusters</translation>
+    </message>
+    <message>
+        <source>Turn on security.tls, or take the backups on the leader.</source>
+        <translation>Schalten Sie security.tls ein, oder erstellen Sie die Backups auf dem Leader.</translation>
+    </message>
+    <message>
+        <source>&quot;%1&quot; is not a valid directory for restore tests</source>
+        <translation>„%1“ ist kein gültiges Verzeichnis für Wiederherstellungstests</translation>
+    </message>
+    <message>
+        <source>Use an absolute path of letters, digits, dots, hyphens and underscores.</source>
+        <translation>Verwenden Sie einen absoluten Pfad aus Buchstaben, Ziffern, Punkten, Bindestrichen und Unterstrichen.</translation>
+    </message>
+    <message>
+        <source>the restore time is measured by restore tests, but none are scheduled</source>
+        <translation>die Wiederherstellungsdauer wird durch Wiederherstellungstests gemessen, aber es sind keine geplant</translation>
+    </message>
+    <message>
+        <source>Set backup.test.schedule.</source>
+        <translation>Setzen Sie backup.test.schedule.</translation>
+    </message>
+    <message>
+        <source>Use the lowercase name of a parameter that a session can set, such as statement_timeout.</source>
+        <translation>Verwenden Sie den kleingeschriebenen Namen eines Parameters, den eine Sitzung setzen kann, etwa statement_timeout.</translation>
     </message>
 </context>
 <context>
@@ -23385,6 +23716,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The backup continues on the host if you close Howdah.</source>
         <translation>Das Backup läuft auf dem Host weiter, wenn Sie Howdah schließen.</translation>
+    </message>
+    <message>
+        <source>Incremental: changes since the last backup</source>
+        <translation>Inkrementell: Änderungen seit dem letzten Backup</translation>
+    </message>
+    <message>
+        <source>Incremental backup</source>
+        <translation>Inkrementelles Backup</translation>
+    </message>
+    <message>
+        <source>The data directory of a replica, or else of %1, is copied to the repository. Clients are not interrupted.</source>
+        <translation>Das Datenverzeichnis eines Replikats, sonst das von %1, wird in das Repository kopiert. Clients werden nicht unterbrochen.</translation>
     </message>
 </context>
 <context>
@@ -27278,6 +27621,41 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::LargeDatabaseFields</name>
+    <message>
+        <source>Large databases</source>
+        <translation>Große Datenbanken</translation>
+    </message>
+    <message>
+        <source>Back up from a replica</source>
+        <translation>Von einem Replikat sichern</translation>
+    </message>
+    <message>
+        <source>Source</source>
+        <translation>Quelle</translation>
+    </message>
+    <message>
+        <source>A replica reads and compresses the files. Without one, the leader does.</source>
+        <translation>Ein Replikat liest und komprimiert die Dateien. Ohne Replikat tut es der Leader.</translation>
+    </message>
+    <message>
+        <source>Change the source of backups</source>
+        <translation>Quelle der Backups ändern</translation>
+    </message>
+    <message>
+        <source>pgBackRest options</source>
+        <translation>pgBackRest-Optionen</translation>
+    </message>
+    <message>
+        <source>One on each line. A command and a dot before it limit it to that command.</source>
+        <translation>Eine pro Zeile. Ein Befehl und ein Punkt davor beschränken sie auf diesen Befehl.</translation>
+    </message>
+    <message>
+        <source>Change the pgBackRest options</source>
+        <translation>pgBackRest-Optionen ändern</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::LeaderForm</name>
     <message>
         <source>First leader</source>
@@ -30867,6 +31245,34 @@ Nicht enthalten: %3.</translation>
         <source>For extensions that the package source lacks, such as TimescaleDB’s Community Edition.</source>
         <translation>Für Erweiterungen, die der Paketquelle fehlen, etwa die Community Edition von TimescaleDB.</translation>
     </message>
+    <message>
+        <source>Use huge pages for shared memory</source>
+        <translation>Huge Pages für Shared Memory verwenden</translation>
+    </message>
+    <message>
+        <source>Saves memory with large buffers and many connections.</source>
+        <translation>Spart Speicher bei großen Puffern und vielen Verbindungen.</translation>
+    </message>
+    <message>
+        <source>Change huge pages</source>
+        <translation>Huge Pages ändern</translation>
+    </message>
+    <message>
+        <source>Scaled: also for hosts with many cores</source>
+        <translation>Skaliert: auch für Hosts mit vielen Kernen</translation>
+    </message>
+    <message>
+        <source>Basic: as in Howdah 0.9</source>
+        <translation>Einfach: wie in Howdah 0.9</translation>
+    </message>
+    <message>
+        <source>Computed values</source>
+        <translation>Berechnete Werte</translation>
+    </message>
+    <message>
+        <source>Change the computed parameters</source>
+        <translation>Berechnete Parameter ändern</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::PrivateKeyField</name>
@@ -31997,6 +32403,18 @@ Nicht enthalten: %3.</translation>
         <source>ID, ARN or alias of a key for server-side encryption.</source>
         <translation>ID, ARN oder Alias eines Schlüssels für die serverseitige Verschlüsselung.</translation>
     </message>
+    <message>
+        <source>Incremental</source>
+        <translation>Inkrementell</translation>
+    </message>
+    <message>
+        <source>Changes since the last backup. Shortens the WAL replay of a restore.</source>
+        <translation>Änderungen seit dem letzten Backup. Verkürzt das Einspielen des WAL bei einer Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>Change the incremental backup schedule</source>
+        <translation>Zeitplan der inkrementellen Backups ändern</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestartDialog</name>
@@ -32214,6 +32632,10 @@ Nicht enthalten: %3.</translation>
         <source>No backups found</source>
         <translation>Keine Backups gefunden</translation>
     </message>
+    <message>
+        <source>The time limit ended its checks. %1</source>
+        <translation>Das Zeitlimit hat die Prüfungen beendet. %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestoreTestDialog</name>
@@ -32283,6 +32705,46 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>The database in which the SQL runs.</source>
         <translation>Die Datenbank, in der das SQL ausgeführt wird.</translation>
+    </message>
+    <message>
+        <source> min</source>
+        <translation> min</translation>
+    </message>
+    <message>
+        <source>Next to the data directory</source>
+        <translation>Neben dem Datenverzeichnis</translation>
+    </message>
+    <message>
+        <source>Test directory</source>
+        <translation>Testverzeichnis</translation>
+    </message>
+    <message>
+        <source>An existing directory on another disk, for the restored data.</source>
+        <translation>Ein vorhandenes Verzeichnis auf einer anderen Festplatte, für die wiederhergestellten Daten.</translation>
+    </message>
+    <message>
+        <source>Time limit</source>
+        <translation>Zeitlimit</translation>
+    </message>
+    <message>
+        <source>After it, a test replays no further WAL and ends its checks.</source>
+        <translation>Danach spielt ein Test kein weiteres WAL ein und beendet seine Prüfungen.</translation>
+    </message>
+    <message>
+        <source>None</source>
+        <translation>Keines</translation>
+    </message>
+    <message>
+        <source>Restore objective</source>
+        <translation>Wiederherstellungsziel</translation>
+    </message>
+    <message>
+        <source>An alert is raised when a restore would take longer, at the tested rates.</source>
+        <translation>Ein Alarm wird ausgelöst, wenn eine Wiederherstellung bei den getesteten Raten länger dauern würde.</translation>
+    </message>
+    <message>
+        <source>Change the restore objective</source>
+        <translation>Wiederherstellungsziel ändern</translation>
     </message>
 </context>
 <context>

@@ -96,6 +96,18 @@
       summary: "The scheduled restore test of repository [[ $labels.repo ]] has had no result for more than [[ {{restore_tests}}.0 | humanizeDuration ]]."
       next_step: "Check journalctl -u 'restore_test_*' on the members, or run howdahctl verify."
 {{/restore_tests}}
+{{#restore_objective}}
+  - alert: restore-time
+    expr: |
+      min by (cluster) (howdah_restore_estimate_seconds{{node}} and on (cluster, host, repo)
+        howdah_restore_test_timestamp_seconds{job="{{cluster}}-node", result="passed"}
+        >= on (cluster, repo) group_left howdah:restore_test_passed{{own}}) > {{restore_objective}}
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "A restore would take about [[ $value | humanizeDuration ]], but the objective is [[ {{restore_objective}}.0 | humanizeDuration ]]."
+      next_step: "Take a backup now. howdahctl status proposes a schedule that meets the objective."
+{{/restore_objective}}
 
   # Disks.
   - alert: disk-filling

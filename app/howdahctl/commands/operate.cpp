@@ -174,7 +174,7 @@ int showLogs(const CommonOptions &common, const QString &host, const QString &so
     const auto printMasked = [&redactor](const QString &line) { print(redactor.redact(line)); };
     Result<CommandOutput> output = (*transport)
                                        ->run(withOwnHaproxyUnit(Command::program(argv), session->project().cluster)
-                                                 .within(follow ? std::chrono::hours(24 * 365) : std::chrono::hours(1)),
+                                                 .within(follow ? noTimeLimit : std::chrono::hours(1)),
                                              session->stop(), [&](Stream stream, const QByteArray &chunk) {
                                                  if (stream == Stream::Out)
                                                      log.feed(chunk, printMasked);

@@ -235,8 +235,8 @@ void OperationCommands::addRecords()
     CLI::App *backup = app_.add_subcommand("backup", "Take a backup now and wait for it to finish");
     arguments_.common(backup, common_);
     agreeing(backup); // to nothing: it is how every other operation is called in a script
-    arguments_.text(backup, "--type", given_.backupType, "Backup type: full or diff (default: full)")
-        ->check(CLI::IsMember({"full", "diff"}));
+    arguments_.text(backup, "--type", given_.backupType, "Backup type: full, diff or incr (default: full)")
+        ->check(CLI::IsMember({"full", "diff", "incr"}));
     backup->add_option("--repo", given_.backupRepository, "Repository: 1, or 2 for backup.second (default: 1)")
         ->check(CLI::Range(1, 2));
     backup->callback([this] { code_ = makeBackup(common_, given_.backupType, given_.backupRepository); });

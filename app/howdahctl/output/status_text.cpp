@@ -1,8 +1,10 @@
 #include "app/howdahctl/output/status_text.h"
 
+#include "core/base/amount.h"
 #include "core/cluster/config/setting_text.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/unit_state.h"
 #include "core/project/availability/pooler.h"
@@ -175,10 +177,24 @@ QString repositoryLines(const ClusterStatus &status)
     for (const BackupStatus &backup : status.earlierBackups)
         text += line(backup) + QStringLiteral("; PostgreSQL %1, copy only\n").arg(backup.version);
     for (const BackupStatus &backup : status.backups)
-        text += line(backup) + QLatin1Char('\n');
+        text += line(backup) + (backup.replica.isEmpty() ? QString() : QStringLiteral("; read on ") + backup.replica)
+                + QLatin1Char('\n');
     if (!status.archivedTo.isEmpty())
         text += QStringLiteral("  WAL archived from %1 to %2\n").arg(status.archivedFrom, status.archivedTo);
     return text;
+}
+
+QString slotLimitLine(const ClusterStatus &status, const ClusterFacts &facts)
+{
+    const HostFacts leader = facts.value(status.leader);
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(leader.clock, Qt::UTC);
+    for (const SlotFact &slot : leader.live.value_or(LivePostgres()).risks.replicationSlots) {
+        const qint64 limit = slot.safe.value_or(0) + slot.retained;
+        if (const std::optional<qint64> seconds = slot.safe ? secondsToWrite(status, limit, now) : std::nullopt)
+            return QStringLiteral("  A slot keeps up to %1 of WAL, which lasts about %2 at the recent rate.\n")
+                .arg(size(limit), spanText(*seconds));
+    }
+    return {};
 }
 
 QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
@@ -197,12 +213,13 @@ QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
                     ? QStringLiteral("  restore test passed at %1: %2\n")
                           .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed))
                     : QStringLiteral("  no restore test has passed yet\n");
+        text += QStringLiteral("  %1\n").arg(restoreEstimateText(restoreEstimate(status, test.repository)));
         if (test.last && test.last->result != RestoreTestResult::Passed)
             text += QStringLiteral("  restore test %1 at %2: %3\n")
                         .arg(name(test.last->result), test.last->finished.toString(Qt::ISODate),
                              restoreTestCause(*test.last));
     }
-    return text;
+    return text + slotLimitLine(status, facts);
 }
 
 } // namespace

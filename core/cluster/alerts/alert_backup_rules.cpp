@@ -143,6 +143,41 @@ std::optional<QDateTime> due(const QString &schedule, const QDateTime &now)
     return event ? lastDue(*event, now) : std::nullopt;
 }
 
+/// Any backup does for a differential or incremental one that was due.
+void addOverdueBackups(const AlertSight &sight, const Repository &repository, const std::vector<BackupStatus> &backups,
+                       std::vector<Alert> &found)
+{
+    const QMap<QString, QString> texts{
+        {QStringLiteral("full"),
+         AlertText::tr("Backups: the full backup scheduled for %1 was missed; the last backup finished at %2.")},
+        {QStringLiteral("diff"),
+         AlertText::tr(
+             "Backups: the differential backup scheduled for %1 was missed; the last backup finished at %2.")},
+        {QStringLiteral("incr"),
+         AlertText::tr(
+             "Backups: the incremental backup scheduled for %1 was missed; the last backup finished at %2.")}};
+    for (const auto &scheduled : repository.schedules()) {
+        const QString &type = scheduled.first;
+        const std::optional<QDateTime> when =
+            due(scheduled.second, sight.input.now.addSecs(-sight.limits.backupOverdueHours * 3600LL));
+        if (!when)
+            continue;
+        const qint64 earliest = when->toSecsSinceEpoch() - timeZoneSlack;
+        const bool made = std::ranges::any_of(backups, [&](const BackupStatus &backup) {
+            return !backup.failed && backup.stopped >= earliest && (type != u"full" || backup.type == type);
+        });
+        if (made)
+            continue;
+        const QString last = momentText(QDateTime::fromSecsSinceEpoch(backups.back().stopped));
+        Alert alert =
+            alertOn({}, AlertKind::BackupOverdue, AlertLevel::Warning, texts[type].arg(momentText(*when), last), {},
+                    AlertText::tr("Check the backup timer’s log on the leader, or take a backup now."));
+        alert.subject = type;
+        alert.since = *when;
+        found.push_back(alert);
+    }
+}
+
 /// `status`: of this repository only.
 void addRepository(const AlertSight &sight, const Repository &repository, const ClusterStatus &status,
                    std::vector<Alert> &found)
@@ -180,31 +215,14 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
         alert.since = QDateTime::fromSecsSinceEpoch(backups.back().stopped, Qt::UTC);
         found.push_back(alert);
     }
-    // A full backup also does for a differential one that was due.
-    for (const bool full : {true, false}) {
-        const std::optional<QDateTime> when = due(full ? repository.fullSchedule : repository.differentialSchedule,
-                                                  sight.input.now.addSecs(-sight.limits.backupOverdueHours * 3600LL));
-        if (!when)
-            continue;
-        const qint64 earliest = when->toSecsSinceEpoch() - timeZoneSlack;
-        const bool made = std::any_of(backups.begin(), backups.end(), [&](const BackupStatus &backup) {
-            return !backup.failed && backup.stopped >= earliest && (!full || backup.type == QLatin1String("full"));
-        });
-        if (made)
-            continue;
-        const QString last = momentText(QDateTime::fromSecsSinceEpoch(backups.back().stopped));
-        Alert alert = alertOn(
-            {}, AlertKind::BackupOverdue, AlertLevel::Warning,
-            (full ? AlertText::tr(
-                 "Backups: the full backup scheduled for %1 was missed; the last backup finished at %2.")
-                  : AlertText::tr(
-                      "Backups: the differential backup scheduled for %1 was missed; the last backup finished at %2."))
-                .arg(momentText(*when), last),
-            {}, AlertText::tr("Check the backup timer’s log on the leader, or take a backup now."));
-        alert.subject = full ? QStringLiteral("full") : QStringLiteral("diff");
-        alert.since = *when;
-        found.push_back(alert);
-    }
+    // The first backup of a cluster precedes its replicas.
+    if (sight.input.project.backup.fromReplica && backups.size() > 1 && !backups.back().fallback.isEmpty())
+        found.push_back(
+            alertOn({}, AlertKind::BackupFallback, AlertLevel::Notice,
+                    AlertText::tr("Backups: %1 was read on the leader, not on a replica.").arg(backups.back().label),
+                    backups.back().fallback,
+                    AlertText::tr("Check that a replica streams, and has the leader’s version of pgBackRest.")));
+    addOverdueBackups(sight, repository, backups, found);
 }
 
 } // namespace

@@ -34,9 +34,9 @@ void addMissingWal(const ArchiveCheck &archive, int repository, std::vector<Aler
     if (archive.partial) {
         found.push_back(
             alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
-                    AlertText::tr("Backups: only the newest 128 GiB of WAL were checked for gaps."),
+                    AlertText::tr("Backups: not all WAL has been checked for gaps yet."),
                     AlertText::tr("more than 128 GiB of WAL has been written since backup %1").arg(archive.backup),
-                    AlertText::tr("Take backups more often; this also shortens a restore.")));
+                    AlertText::tr("Each check covers up to 96 GiB more. Incremental backups also shorten a restore.")));
         found.back().subject = QStringLiteral("wal");
     }
 }

@@ -93,6 +93,7 @@ bool addRestoreTestTimers(const AlertInput &input, std::vector<Alert> &found)
 
 void addRestoreTestAlerts(const AlertSight &sight, std::vector<Alert> &found)
 {
+    addRestoreTimeAlert(sight, found);
     const bool isScheduled = addRestoreTestTimers(sight.input, found);
     for (const RestoreTestStatus &test : sight.input.status.restoreTests) {
         const RestoreTestResult result = test.last ? test.last->result : RestoreTestResult::Passed;

@@ -67,6 +67,7 @@ void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addRestoreAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Restore tests that failed, were skipped or are overdue.
 void addRestoreTestAlerts(const AlertSight &sight, std::vector<Alert> &found);
+void addRestoreTimeAlert(const AlertSight &sight, std::vector<Alert> &found);
 void addSettings(const AlertSight &sight, std::vector<Alert> &found); ///< what PostgreSQL goes by
 /// Members that differ from the leader.
 void addMemberDifferences(const AlertSight &sight, std::vector<Alert> &found);

@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/amount.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/project/member_slot.h"
 
 #include <algorithm>
@@ -14,6 +15,16 @@ QString dropSlotHint(const QString &host, const QString &slot)
     return AlertText::tr("To drop the slot, remove it from postgres.slots if it is listed there, and run on %1: SELECT "
                          "pg_drop_replication_slot('%2').")
         .arg(host, slot);
+}
+
+QString slotOutlook(const AlertInput &input, const SlotFact &slot)
+{
+    if (!slot.safe)
+        return AlertText::tr("WAL accumulates until the disk is full");
+    const qint64 left = std::max<qint64>(0, *slot.safe);
+    const QString text = AlertText::tr("the slot will be invalidated after another %1 of WAL").arg(bytesText(left));
+    const std::optional<qint64> seconds = secondsToWrite(input.status, left, input.now);
+    return seconds ? AlertText::tr("%1, in about %2 at the recent rate").arg(text, spanText(*seconds)) : text;
 }
 
 std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, const SlotFact &slot)
@@ -50,9 +61,7 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
                    (slot.active ? AlertText::tr("%1: replication slot %2 retains %3 of WAL.")
                                 : AlertText::tr("%1: replication slot %2 is inactive and retains %3 of WAL."))
                        .arg(host, slot.name, bytesText(slot.retained)),
-                   slot.safe ? AlertText::tr("the slot will be invalidated after another %1 of WAL")
-                                   .arg(bytesText(std::max<qint64>(0, *slot.safe)))
-                             : AlertText::tr("WAL accumulates until the disk is full"),
+                   slotOutlook(sight.input, slot),
                    AlertText::tr("Check that the slot’s consumer is running and keeping up.") + QLatin1Char(' ')
                        + dropSlotHint(host, slot.name));
 }

@@ -76,6 +76,8 @@ const std::vector<AlertDefinition> &alertDefinitions()
         {AlertKind::BackupOverdue, "backup-overdue", Backup},
         {AlertKind::BackupTimer, "backup-timer", None, Never,
          "If a backup or a test is missed, `backup-overdue` or `restore-test-overdue` fires."},
+        {AlertKind::BackupFallback, "backup-fallback", None, Never, "The backup itself is complete."},
+        {AlertKind::RestoreTime, "restore-time", Backup},
         {AlertKind::RestoreTestFailed, "restore-test-failed", TestRestore},
         {AlertKind::RestoreTestSkipped, "restore-test-skipped", TestRestore},
         {AlertKind::RestoreTestOverdue, "restore-test-overdue", TestRestore},

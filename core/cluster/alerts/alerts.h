@@ -69,6 +69,8 @@ enum class AlertKind {
     BackupMissing,
     BackupOverdue,
     BackupTimer,
+    BackupFallback,
+    RestoreTime,
     BackupDamaged,
     BackupIncomplete,
     ArchiveGap,

@@ -86,7 +86,7 @@ QString backupAgeThreshold(const Project &project, const AlertLimits &limits)
 {
     std::optional<qint64> days;
     const Repository repository = repositoryOf(project, 1);
-    for (const QString &schedule : {repository.fullSchedule, repository.differentialSchedule}) {
+    for (const auto &[type, schedule] : repository.schedules()) {
         if (schedule.isEmpty())
             continue;
         const qint64 between = mostDaysBetween(schedule);

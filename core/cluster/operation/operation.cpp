@@ -120,7 +120,7 @@ std::chrono::seconds settleLimit(const Operation &operation, const Project &proj
     if (std::holds_alternative<ServiceOrder>(operation))
         return std::chrono::seconds(project.patroni.ttl + 60);
     if (std::holds_alternative<Reinitialize>(operation))
-        return std::chrono::hours(24); // as long as copying takes; the caller may stop earlier
+        return std::chrono::minutes(10); // until the copy begins
     return std::chrono::seconds(project.patroni.ttl + 2 * project.patroni.loopWait + 30);
 }
 

@@ -292,6 +292,8 @@ void addStanzaContent(ClusterStatus &status, RepositoryStatus &repository, const
                         backup[QLatin1String("archive")][QLatin1String("stop")].toString(),
                         backup[QLatin1String("error")].toBool(),
                         backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
+        list.back().replica = backup[u"annotation"][u"howdah-source"].toString().simplified().left(64);
+        list.back().fallback = backup[u"annotation"][u"howdah-fallback"].toString().simplified().left(200);
         list.back().repository = repository.number;
         list.back().version = versions.value(id);
     }

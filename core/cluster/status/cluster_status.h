@@ -112,6 +112,8 @@ struct BackupStatus {
     QString endLsn{};    ///< where it becomes consistent; older versions of pgBackRest do not report it
     int repository = 1;  ///< 1 or 2; a label is unique only within its repository
     int version = 0;     ///< PostgreSQL's major version; 0 = not reported
+    QString replica{};   ///< whose files were read; "" = the leader's
+    QString fallback{};  ///< why no replica was used, although the project asked for one
 };
 
 struct RepositoryStatus {
@@ -124,17 +126,31 @@ struct RepositoryStatus {
 
 enum class RestoreTestResult { Passed, Failed, Skipped };
 
+/// What a restore test has measured. The WAL's figures can be those of an earlier test that had more.
+struct RestoreRates {
+    qint64 fileBytes = 0;
+    double fileSeconds = 0;
+    qint64 walBytes = 0;
+    double walSeconds = 0;
+    double otherSeconds = 0;
+    qint64 segmentBytes = qint64{16} << 20;
+};
+
 /// One finished restore test, as a member recorded it.
 struct RestoreTestRun {
     RestoreTestResult result = RestoreTestResult::Failed;
     QString host;
-    QDateTime finished;    ///< UTC
-    qint64 seconds = 0;    ///< its duration
-    QString backup;        ///< its label; "" = none was read
-    QDateTime recoveredTo; ///< the last replayed commit; invalid = none after the backup
-    QStringList checks;    ///< those that passed: "restore", "amcheck", "checksums", "sql", "repository"
-    QString reason;        ///< a code for why it did not pass
-    QString detail;        ///< one line from the host
+    QDateTime finished;          ///< UTC
+    qint64 seconds = 0;          ///< its duration
+    QString backup;              ///< its label; "" = none was read
+    QDateTime recoveredTo;       ///< the last replayed commit; invalid = none after the backup
+    QStringList checks;          ///< those that passed: "restore", "amcheck", "checksums", "sql", "repository"
+    QString reason;              ///< a code for why it did not pass
+    QString detail;              ///< one line from the host
+    QStringList omitted{};       ///< what the time limit has ended or left out: "replay", "amcheck", "checksums"
+    qint64 checkedRelations = 0; ///< by a pg_amcheck that was ended
+    qint64 relations = 0;
+    std::optional<RestoreRates> rates{};
 };
 
 /// The restore tests of one repository, over all members that answered.

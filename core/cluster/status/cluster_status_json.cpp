@@ -1,5 +1,6 @@
 #include "core/cluster/status/cluster_status.h"
 
+#include "core/cluster/status/restore_estimate.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/unit_state.h"
 
@@ -117,13 +118,15 @@ QJsonArray backupsJson(const std::vector<BackupStatus> &backups)
 {
     QJsonArray list;
     for (const BackupStatus &backup : backups)
-        list.append(QJsonObject{{QStringLiteral("label"), backup.label},
-                                {QStringLiteral("type"), backup.type},
-                                {QStringLiteral("stopped"), backup.stopped},
-                                {QStringLiteral("database_bytes"), backup.databaseSize},
-                                {QStringLiteral("repository_bytes"), backup.repositorySize},
-                                {QStringLiteral("repository"), backup.repository},
-                                {QStringLiteral("version"), backup.version}});
+        list.append(QJsonObject{
+            {QStringLiteral("label"), backup.label},
+            {QStringLiteral("type"), backup.type},
+            {QStringLiteral("stopped"), backup.stopped},
+            {QStringLiteral("database_bytes"), backup.databaseSize},
+            {QStringLiteral("repository_bytes"), backup.repositorySize},
+            {QStringLiteral("repository"), backup.repository},
+            {QStringLiteral("replica"), backup.replica.isEmpty() ? QJsonValue() : QJsonValue(backup.replica)},
+            {QStringLiteral("version"), backup.version}});
     return list;
 }
 
@@ -174,6 +177,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("archived"), QJsonObject{{QStringLiteral("from"), status.archivedFrom},
                                                                 {QStringLiteral("to"), status.archivedTo}}},
                        {QStringLiteral("restore_tests"), toJson(status.restoreTests)},
+                       {QStringLiteral("restore_estimates"), restoreEstimatesJson(status)},
                        {QStringLiteral("certificates"), certificates},
                        {QStringLiteral("unreachable"), QJsonArray::fromStringList(status.unreachable)}};
 }

@@ -30,6 +30,15 @@ QDateTime recordedTime(qint64 seconds, const QDateTime &now)
     return seconds > 0 && seconds <= latest ? QDateTime::fromSecsSinceEpoch(seconds, Qt::UTC) : QDateTime();
 }
 
+std::optional<RestoreRates> recordedRates(const QJsonValue &json)
+{
+    const auto bytes = [&](QStringView key) { return std::clamp<qint64>(json[key].toInteger(), 0, qint64{1} << 50); };
+    const auto seconds = [&](QStringView key) { return std::clamp(json[key].toDouble(), 0.0, 1e9); };
+    const RestoreRates rates{bytes(u"file_bytes"),    seconds(u"file_seconds"),  bytes(u"wal_bytes"),
+                             seconds(u"wal_seconds"), seconds(u"other_seconds"), bytes(u"segment_bytes")};
+    return rates.fileBytes > 0 && rates.segmentBytes > 0 ? std::optional(rates) : std::nullopt;
+}
+
 std::optional<RestoreTestRun> recordedRun(const QJsonValue &json, const QDateTime &now)
 {
     constexpr qint64 year = 365LL * 86400;
@@ -53,16 +62,26 @@ std::optional<RestoreTestRun> recordedRun(const QJsonValue &json, const QDateTim
         if (checks.contains(QLatin1String(check)))
             run.checks << QLatin1String(check);
     }
+    for (const char *part : {"replay", "amcheck", "checksums"}) {
+        if (json[u"omitted"].toArray().contains(QLatin1String(part)))
+            run.omitted << QLatin1String(part);
+    }
+    run.checkedRelations = json[u"relations"][0].toInteger();
+    run.relations = json[u"relations"][1].toInteger();
+    run.rates = recordedRates(json[u"rates"]);
     return run;
 }
 
-/// A test that was skipped does not clear a failure, unless pgbackrest verify has checked what had failed. howdah.restore_test.record does the same.
+/// A test does not clear a failure that it has not checked again. howdah.restore_test.record does the same.
 bool leavesStanding(const RestoreTestRun &run, const RestoreTestRun &failure)
 {
     const bool isVerified =
         run.reason == QLatin1String("no-space")
         && (failure.reason.contains(QLatin1String("backup")) || failure.reason.startsWith(QLatin1String("repository")));
-    return run.result == RestoreTestResult::Skipped && failure.result == RestoreTestResult::Failed && !isVerified;
+    const bool isUnchecked = run.result == RestoreTestResult::Skipped
+                                 ? !isVerified
+                                 : run.result == RestoreTestResult::Passed && run.omitted.contains(failure.reason);
+    return failure.result == RestoreTestResult::Failed && isUnchecked;
 }
 
 void keepLaterRun(std::optional<RestoreTestRun> &kept, const std::optional<RestoreTestRun> &other)
@@ -172,6 +191,7 @@ QJsonObject toJson(const RestoreTestRun &run)
             {QStringLiteral("backup"), run.backup},
             {QStringLiteral("recovered_to"), isoTimeOrNull(run.recoveredTo)},
             {QStringLiteral("checks"), QJsonArray::fromStringList(run.checks)},
+            {QStringLiteral("omitted"), QJsonArray::fromStringList(run.omitted)},
             {QStringLiteral("reason"), run.reason},
             {QStringLiteral("detail"), run.detail}};
 }
@@ -191,15 +211,23 @@ QJsonArray toJson(const std::vector<RestoreTestStatus> &tests)
 
 QString restoreTestSummary(const RestoreTestRun &run)
 {
-    QStringList checks{ClusterText::tr("WAL replay"), run.checks.contains(QLatin1String("amcheck"))
-                                                          ? QStringLiteral("pg_amcheck")
-                                                          : ClusterText::tr("no pg_amcheck (not installed)")};
+    QStringList checks{run.omitted.contains(u"replay") ? ClusterText::tr("a part of the WAL")
+                                                       : ClusterText::tr("WAL replay")};
+    if (run.checks.contains(u"amcheck"))
+        checks << QStringLiteral("pg_amcheck");
+    else if (!run.omitted.contains(u"amcheck"))
+        checks << ClusterText::tr("no pg_amcheck (not installed)");
+    else if (run.checkedRelations > 0)
+        checks << ClusterText::tr("pg_amcheck of at least %1 of %2 relations")
+                      .arg(run.checkedRelations)
+                      .arg(run.relations);
     if (run.checks.contains(QLatin1String("checksums")))
         checks << QStringLiteral("pg_checksums");
     if (run.checks.contains(QLatin1String("sql")))
         checks << ClusterText::tr("custom SQL");
-    return ClusterText::tr("backup %1 restored and checked on %2 in %3: %4")
-        .arg(run.backup, run.host, spanText(run.seconds), checks.join(QStringLiteral(", ")));
+    const QString summary = ClusterText::tr("backup %1 restored and checked on %2 in %3: %4")
+                                .arg(run.backup, run.host, spanText(run.seconds), checks.join(QStringLiteral(", ")));
+    return run.omitted.isEmpty() ? summary : ClusterText::tr("%1; the time limit left out the rest").arg(summary);
 }
 
 QString restoreTestCause(const RestoreTestRun &run)
@@ -217,6 +245,8 @@ QString restoreTestCause(const RestoreTestRun &run)
         {QStringLiteral("no-space"),
          ClusterText::tr("there is not enough disk space, so nothing was restored; only pgbackrest verify was run, and "
                          "it found no errors")},
+        {QStringLiteral("stalled"), ClusterText::tr("the test stopped advancing")},
+        {QStringLiteral("directory"), ClusterText::tr("the directory in backup.test.directory does not exist")},
         {QStringLiteral("interrupted"), ClusterText::tr("the test was interrupted")}};
     return causes.value(run.reason, ClusterText::tr("the restore did not complete"));
 }
@@ -238,6 +268,8 @@ QString restoreTestAdvice(const RestoreTestRun &run)
             "Check the data, or correct backup.test.sql and deploy. Then run the restore test again.");
     if (isOneOf("no-space"))
         return ClusterText::tr("Free or add disk space on one member, then run the restore test again.");
+    if (isOneOf("directory"))
+        return ClusterText::tr("Create or mount it on %1, then run the restore test again.").arg(run.host);
     if (isOneOf("interrupted"))
         return ClusterText::tr("Run the restore test again.");
     return ClusterText::tr("Check the log on %1 with journalctl -u 'restore_test_*', then run the restore test again.")

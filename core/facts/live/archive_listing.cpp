@@ -84,9 +84,10 @@ void findGaps(const CheckOutput &listing, const ExpectedWal &expected, const Tim
 {
     const auto [start, end, size, promoted] = expected;
     QHash<QString, qint64> stored; // with the time of archiving; also the directories that were not listed
-    for (const QString &line : listing.value("segment") + listing.value("unlisted") + listing.value("older"))
+    for (const QString &line :
+         listing.value("segment") + listing.value("unlisted") + listing.value("older") + listing.value("verified"))
         stored.insert(line.left(24), line.mid(25).toLongLong());
-    constexpr quint64 mostSegments = 100'000;
+    const quint64 mostSegments = 100'000 + 256 * static_cast<quint64>(listing.value("verified").size());
     const quint64 earliest = end - std::min(end, mostSegments * size);
     const QString first = listing.value("oldest").value(0);
     const quint64 oldest = first.isEmpty() ? start : std::min(start, segmentStart(first, size));

@@ -30,7 +30,8 @@ label=${newest%%=*}
 field() { printf '%s\n' "${2:-$newest}" | sed -n "s/.*\"$1\":\"\([^\"]*\)\".*/\1/p"; }
 printf 'backup %s\n' "$label"
 
-# One directory holds 4 GiB of WAL. Only the newest 32 are listed, and one from before the newest backup only if it is among the newest 12.
+# One directory holds 4 GiB of WAL. The newest 8 are always listed, and 24 more since the newest backup: first those that are not known to be
+# complete, then those that were verified longest ago. One from before that backup is listed only if it is among the newest 12.
 archive() {
     start=$(field backup-archive-start) oldest=$(field backup-archive-start "$(printf '%s\n' "$backups" | head -n 1)")
     ids=$(repository repo-ls --filter='^[0-9.]+-[0-9]+$' "archive/$stanza") || return
@@ -38,13 +39,27 @@ archive() {
     entries=$(repository repo-ls "$path") || return
     printf 'position %s\nstart %s\noldest %s\nstop %s\npath %s\n' "$position" "$start" "$oldest" "$(field backup-lsn-stop)" "$path"
     printf '%s\n' "$entries" | sed 's/^/entry /'
-    printf '%s\n' "$entries" | grep -xE '[0-9A-F]{16}' | sort -r | awk -v start="$start" -v oldest="$oldest" '
+    segment_size=$(printf '%s\n' "$position" | sed -n 's/.*"segment_size": *\([0-9]*\).*/\1/p')
+    # It has an empty file for each complete directory. A new full backup starts it again.
+    memory=${PGHOST:-/dev/null}/howdah-archive-$stanza${repo_option##*=}
+    verified=$memory/${label%%_*}
+    [ -d "$verified" ] || { rm -rf "$memory" && mkdir -p "$verified"; } 2>/dev/null || :
+    { find "$verified" -type f -printf 'known %f %Ts\n' 2>/dev/null; printf '%s\n' "$entries" | grep -xE '[0-9A-F]{16}' | sort -r; } |
+        awk -v start="$start" -v oldest="$oldest" '
         function follows(name) { return "x" substr($0, 1, 8) >= "x" substr(name, 1, 8) && "x" substr($0, 9) >= "x" substr(name, 9, 8) }
-        follows(start) { print (++count <= 32 ? "list" : "unlisted"), $0; next }
-        follows(oldest) { print (++count <= 12 ? "list" : "older"), $0 }' | while read -r action directory; do
+        $1 == "known" { known["x" $2] = $3; next }
+        follows(start) { print (++count <= 8 ? -1 : known["x" $0] + 0), count, $0; next }
+        follows(oldest) { count++; print (count <= 12 ? -1 : -2), count, $0 }' | sort -k 1,1n -k 2,2n |
+        awk '{ print ($1 == -2 ? "older" : ++listed <= 32 ? "list" : $1 > 0 ? "verified" : "unlisted"), $3 }' | while read -r action directory; do
         [ "$action" = list ] || { echo "$action $directory" && continue; }
         segments=$(repository repo-ls --output=json --filter='^[0-9A-F]{24}-[0-9a-f]{40}([.][a-z0-9]+)?$' "$path/$directory") || exit
-        printf '%s\n' "$segments" | tr '}' '\n' | sed -n 's/.*"\([0-9A-F]\{24\}\)-.*"time":\([0-9]*\).*/segment \1 \2/p'
+        segments=$(printf '%s\n' "$segments" | tr '}' '\n' | sed -n 's/.*"\([0-9A-F]\{24\}\)-.*"time":\([0-9]*\).*/segment \1 \2/p')
+        [ -z "$segments" ] || printf '%s\n' "$segments"
+        if [ $(($(printf '%s\n' "$segments" | cut -d ' ' -f 2 | sort -u | wc -l) * ${segment_size:-0})) -eq 4294967296 ]; then
+            touch "$verified/$directory"
+        else
+            rm -f "$verified/$directory"
+        fi 2>/dev/null || :
     done
 }
 

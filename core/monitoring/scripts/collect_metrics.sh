@@ -55,11 +55,11 @@ convert_json() {
 
 restore_test_part() { convert_json restore-test "$test_state" "$location1" "$location2"; }
 
-# NUMBER
+# NUMBER LOCATION
 repository_part() {
     pgbackrest_wrapper="as_postgres timeout -k 1 90"
     info=$(query_pgbackrest "$cluster" --log-level-file=off ${location2:+"--repo=$1"} info --output=json)
-    printf '%s\n' "$info" | convert_json backup "$1"
+    printf '%s\n' "$info" | convert_json backup "$1" "$test_state" "$2"
 }
 
 # NAME REPOSITORY COMMAND…: runs a check of `status`. A check that fails is reported by howdah_check_complete.
@@ -152,8 +152,8 @@ fast)
     start virtual_ip "$virtual_ip" virtual_ip_part
     ;;
 slow)
-    start repo1 "$location1" repository_part 1
-    start repo2 "$location2" repository_part 2
+    start repo1 "$location1" repository_part 1 "$location1"
+    start repo2 "$location2" repository_part 2 "$location2"
     check_repository="$(cat core/facts/live/check_repository.sh)"
     start_repository_checks 1 "$location1"
     start_repository_checks 2 "$location2"

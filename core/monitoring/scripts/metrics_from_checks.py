@@ -70,8 +70,8 @@ def check_archive(listing: Dict[str, List[str]]) -> Tuple[bool, int]:
     end = parse_lsn(position["lsn"]) // size * size
     if waiting.get("segment"):
         end = min(end, start_of(waiting["segment"]))
-    stored, switches = {line[:24] for line in listing["segment"] + listing["unlisted"]}, sorted(ends.items())
-    for lsn in range(max(start, end - MOST_SEGMENTS * size), end, size):
+    stored, switches = {line[:24] for line in listing["segment"] + listing["unlisted"] + listing["verified"]}, sorted(ends.items())
+    for lsn in range(max(start, end - (MOST_SEGMENTS + 256 * len(listing["verified"])) * size), end, size):
         timeline = next((number for number, switch in switches if lsn + size <= switch), current)  # a switch is read from the new timeline
         name = "%08X%08X%08X" % (timeline, lsn // WAL_PER_DIRECTORY, lsn % WAL_PER_DIRECTORY // size)
         missing += name not in stored and name[:16] not in stored

@@ -1,15 +1,30 @@
 """Prints Prometheus metrics for collect_metrics.sh.
 
-backup NUMBER: from the output of `pgbackrest info --output=json` on stdin.
+backup NUMBER STATE LOCATION: from the output of `pgbackrest info --output=json` on stdin, and the rates of the last restore test.
 restore-test STATE LOCATION...: from the records that howdah.restore_test.record keeps in the directory STATE.
 """
 
 import json
 import sys
 import time
+from typing import Any
 
 
-def report_backups(repository: str) -> None:
+def report_estimate(stanza: Any, repository: str, record: Any, location: str) -> None:
+    """As restoreEstimate() in restore_estimate.cpp."""
+    try:
+        rates = record["last_passed"]["rates"] if record["location"] == location else {}
+        backup = [backup for backup in stanza["backup"] if not backup.get("error")][-1]
+        start, end = (int(name[8:16], 16) * 2 ** 32 + int(name[16:], 16) * rates["segment_bytes"] for name in (backup["archive"]["start"], stanza["archive"][-1]["max"]))
+        seconds = rates["other_seconds"] + backup["info"]["size"] * rates["file_seconds"] / rates["file_bytes"]
+        seconds += (max(0, end - start) + rates["segment_bytes"]) * rates["wal_seconds"] / rates["wal_bytes"] if rates["wal_bytes"] else 0
+    except (LookupError, TypeError, ValueError, ArithmeticError):
+        return
+    print("# HELP howdah_restore_estimate_seconds How long a restore to the present would take.")
+    print('howdah_restore_estimate_seconds{repo="%s"} %d' % (repository, seconds))
+
+
+def report_backups(repository: str, state: str, location: str) -> None:
     try:
         stanza = json.loads(sys.stdin.buffer.read().decode("utf-8", "replace"))[0]
         status = stanza["status"]
@@ -28,6 +43,7 @@ def report_backups(repository: str) -> None:
     for kind in ("full", "any"):
         ends = [backup["timestamp"]["stop"] for backup in stanza.get("backup", []) if kind in ("any", backup["type"])]
         print('howdah_backup_timestamp_seconds{repo="%s",type="%s"} %d' % (repository, kind, max(ends, default=0)))
+    report_estimate(stanza, repository, read_file("%s/repo%s.json" % (state, repository)), location)
 
 
 def read_file(path: str) -> object:
@@ -55,7 +71,7 @@ def report_tests(state: str, repository: int, location: str) -> None:
 
 def main() -> None:
     if sys.argv[1] == "backup":
-        report_backups(sys.argv[2])
+        report_backups(*sys.argv[2:5])
         return
     state = sys.argv[2]
     for repository, location in enumerate(sys.argv[3:], 1):

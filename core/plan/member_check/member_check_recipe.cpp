@@ -1,6 +1,7 @@
 #include "core/plan/member_check/member_check_recipe.h"
 
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/site/site_recipe.h"
@@ -38,8 +39,13 @@ const std::vector<ManagedFile> &memberProgramFiles()
     constexpr auto wal = "member.wal_transfer";
     constexpr auto site = "site.control";
     constexpr auto check = "member.check";
+    constexpr auto backup = "member.backup";
+    constexpr auto catchUp = "member.catch_up";
     static const std::vector<ManagedFile> all{
-        {MemberCheckNames::moduleFile, Secret(memberFileHeader + hostProgramFile({wal, site, check}).toUtf8())},
+        {MemberCheckNames::moduleFile,
+         Secret(memberFileHeader + hostProgramFile({wal, site, check, backup, catchUp}).toUtf8())},
+        memberLauncher(MemberCheckNames::backupProgram, "", backup, "run_optional_program.sh"),
+        memberLauncher(MemberCheckNames::catchUpProgram, "", catchUp, "run_optional_program.sh"),
         memberLauncher(MemberCheckNames::walProgram, "-S ", wal, "wal_command.sh"),
         memberLauncher(MemberCheckNames::siteProgram, "", site),
         memberLauncher(MemberCheckNames::finalWalProgram, "", "member.final_wal"), // the member check imports it
@@ -76,6 +82,10 @@ QByteArray memberCheckSettings(const PlanContext &context, const Host &host)
                          {"state_directory", MemberCheckNames{project.cluster}.stateDirectory()}};
     if (const QString wal = walDirectory(project); !wal.isEmpty())
         settings.insert(u"wal", wal);
+    if (project.thresholds.stallSeconds != AlertLimits().stallSeconds)
+        settings.insert(u"stall_seconds", project.thresholds.stallSeconds);
+    if (const QJsonObject replicas = backupReplicas(context, host); !replicas.isEmpty())
+        settings.insert(u"backup_replicas", replicas);
     if (hasPeerSite(project))
         settings.insert(u"peer", peerSettings(project));
     return memberFileHeader + QJsonDocument(settings).toJson();

@@ -42,12 +42,13 @@ bool isServiceInstalled(ServiceId id, const Project &project, const HostFacts &f
     return originals::hasHeader(facts.file(clusterService(id).files(project).last()));
 }
 
-void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step)
+void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step,
+                          OnChange onChange)
 {
     UnreadSettings unread(facts, unit);
     unread.expect(step, std::holds_alternative<Change>(files.check(facts)));
     const bool isWritten = step.add(files);
-    Check service = Service{unit, unread.any() ? OnChange::Restart : OnChange::Nothing, isWritten}.check(facts);
+    Check service = Service{unit, unread.any() ? onChange : OnChange::Nothing, isWritten}.check(facts);
     if (auto *change = std::get_if<Change>(&service)) {
         change->restarts.clear();
         step.addChange(*change);

@@ -3,6 +3,7 @@
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
 #include "core/resource/files.h"
+#include "core/resource/service.h"
 
 namespace howdah {
 
@@ -14,7 +15,8 @@ void askForServices(const Project &project, const Host &host, FactRequest &reque
 [[nodiscard]] bool isServiceInstalled(ServiceId id, const Project &project, const HostFacts &facts);
 
 /// Writes the files, and starts or restarts the unit. It is for a service whose restart no client notices.
-void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step);
+void runBackgroundService(const QString &unit, const Files &files, const HostFacts &facts, StepBuilder &step,
+                          OnChange onChange = OnChange::Restart);
 
 /// Stops the service and removes its files, if the host has it. Its packages and its system account stay.
 void removeService(ServiceId id, const Project &project, const HostFacts &facts, StepBuilder &step);

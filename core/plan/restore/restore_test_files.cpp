@@ -28,8 +28,11 @@ QByteArray restoreTestProgram(const Project &project, const RestoreTestOrder &or
     const auto members = static_cast<int>(project.withRole(Role::Postgres).size());
     const bool isShared = QLatin1String(order.instance) == QLatin1String(RestoreTestNames::scheduled)
                           && settings.host.isEmpty() && members > 1;
+    const QString data = settings.directory.isEmpty()
+                             ? order.dataDirectory
+                             : QStringLiteral("%1/restore_test_%2/data").arg(settings.directory, project.cluster);
     QJsonObject json = restoreProgramOrder(project, "test",
-                                           {.directory = order.dataDirectory + QStringLiteral(".restore-test"),
+                                           {.directory = data + QStringLiteral(".restore-test"),
                                             .binDir = project.packages.repository.binDir,
                                             .onlyCopy = true});
     const QJsonObject test{{QStringLiteral("host"), order.host},
@@ -38,6 +41,9 @@ QByteArray restoreTestProgram(const Project &project, const RestoreTestOrder &or
                            {QStringLiteral("repositories"), repositories},
                            {QStringLiteral("locations"), locations},
                            {QStringLiteral("shared_schedule"), isShared ? settings.schedule : QString()},
+                           {QStringLiteral("own_disk"), !settings.directory.isEmpty()},
+                           {QStringLiteral("time_limit"), settings.timeLimitMinutes * 60},
+                           {QStringLiteral("stall_seconds"), project.thresholds.stallSeconds},
                            {QStringLiteral("sql"), settings.sql},
                            {QStringLiteral("database"), settings.database}};
     for (auto entry = test.begin(); entry != test.end(); ++entry)

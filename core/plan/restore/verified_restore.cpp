@@ -4,6 +4,7 @@
 #include "core/plan/recipes/pooler/pooler_role.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/backup_options.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/target/earlier_repository.h"
 #include "core/tools/host_program.h"
@@ -48,6 +49,8 @@ QJsonObject restoreProgramOrder(const Project &project, const char *mode, const 
         order.insert(QStringLiteral("repository_time"), repositoryTargetTime(restore.earlier));
         order.insert(QStringLiteral("used_timeline"), restore.usedTimeline);
     }
+    if (const int processes = backupOption(project, QStringLiteral("restore"), QStringLiteral("process-max")).toInt())
+        order.insert(QStringLiteral("processes"), processes);
     if (hasPooler(project))
         order.insert(QStringLiteral("pooler_sql"), poolerRoleSql());
     return order;
@@ -75,17 +78,17 @@ Command verifiedRestoreCommand(const Project &project, const char *mode, const V
 
 Command restoreAndVerify(const Project &project, const VerifiedRestore &restore)
 {
-    return verifiedRestoreCommand(project, "restore", restore).within(std::chrono::hours(24 * 7));
+    return verifiedRestoreCommand(project, "restore", restore).whileAdvancing();
 }
 
 Command prepareInPlace(const Project &project, const VerifiedRestore &restore)
 {
-    return verifiedRestoreCommand(project, "prepare", restore).within(std::chrono::hours(24));
+    return verifiedRestoreCommand(project, "prepare", restore).whileAdvancing();
 }
 
 Command publishTimeline(const Project &project, const QString &directory, const QString &binDir)
 {
-    return verifiedRestoreCommand(project, "publish", {directory, binDir}).within(std::chrono::hours(24));
+    return verifiedRestoreCommand(project, "publish", {directory, binDir}).whileAdvancing();
 }
 
 QString incompleteRestoreFile(const Project &project)

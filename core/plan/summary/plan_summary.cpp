@@ -115,6 +115,8 @@ QStringList backupLines(const Project &project)
               << SummaryText::tr("Full: %1; differential: %2; retention in days: %3")
                      .arg(when(backup.fullSchedule), when(backup.differentialSchedule),
                           QString::number(backup.retainDays));
+        if (!backup.incrementalSchedule.isEmpty())
+            lines << SummaryText::tr("Incremental: %1").arg(when(backup.incrementalSchedule));
     }
     return lines.isEmpty() ? QStringList{SummaryText::tr("None")} : lines;
 }

@@ -216,6 +216,9 @@ QStringList scheduleReductions(const PlanContext &context, const Repository &wan
     if (ends(wanted.differentialSchedule, "diff"))
         lines << (isSecond ? SummaryText::tr("Differential backups to the second repository are no longer scheduled.")
                            : SummaryText::tr("Differential backups are no longer scheduled."));
+    if (ends(wanted.incrementalSchedule, "incr"))
+        lines << (isSecond ? SummaryText::tr("Incremental backups to the second repository are no longer scheduled.")
+                           : SummaryText::tr("Incremental backups are no longer scheduled."));
     return lines;
 }
 

@@ -46,6 +46,7 @@ class Member(NamedTuple):
     role: str = ""
     timeline: int = 0
     version: List[int] = []  # of Patroni
+    address: str = ""  # HOST:PORT of its PostgreSQL
 
 
 class Cluster(NamedTuple):
@@ -114,6 +115,7 @@ def parse_cluster(keys: Dict[str, Any]) -> Cluster:
             value.get("role", ""),
             int(value.get("timeline") or 0),
             [int(part) for part in re.findall(r"\d+", value.get("version", ""))],
+            value.get("conn_url", "").partition("://")[2].partition("/")[0],
         )
         for key, value in keys.items()
         if key.startswith("members/") and isinstance(value, dict)

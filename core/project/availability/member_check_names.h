@@ -13,7 +13,9 @@ struct MemberCheckNames {
     static constexpr QLatin1String program{"/usr/local/lib/howdah/member-check"};
     static constexpr QLatin1String siteProgram{"/usr/local/lib/howdah/site-control"};
     static constexpr QLatin1String finalWalProgram{"/usr/local/lib/howdah/keep-final-wal"};
-    /// The code of all four.
+    static constexpr QLatin1String backupProgram{"/usr/local/lib/howdah/run-backup"};
+    static constexpr QLatin1String catchUpProgram{"/usr/local/lib/howdah/catch-up"};
+    /// The code of all of them.
     static constexpr QLatin1String moduleFile{"/usr/local/lib/howdah/member-programs.py"};
     /// Where release 0.9.0 has it.
     static constexpr QLatin1String formerModuleDirectory{"/usr/local/lib/howdah/member"};

@@ -30,6 +30,9 @@ QStringList customizedKeys(const Project &project)
     standard.backup.type = project.backup.type;
     standard.backup.test.schedule = QLatin1String(weeklyRestoreTest);
     standard.patroni.selfFencing = project.patroni.selfFencing; // each value is the default of some projects
+    standard.postgres.tuning = project.postgres.tuning;
+    if (project.backup.test.timeLimitMinutes == suggestedTestMinutes)
+        standard.backup.test.timeLimitMinutes = suggestedTestMinutes;
     standard.postgres.parameters = suggestedParameters();
     const YamlValue defaults = projectDocument(standard);
     QStringList keys;

@@ -181,6 +181,8 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"ldap", fieldsOf(postgres.ldap)},
         {"slots", itemsOf(postgres.logicalSlots, fieldsOf)},
         {"parameters", &postgres.parameters},
+        {"tuning", oneOf(postgres.tuning, {{"basic", Tuning::Basic}, {"scaled", Tuning::Scaled}})},
+        {"huge_pages", &postgres.hugePages},
         {"client_networks", &postgres.clientNetworks},
         {"hba", &postgres.hba},
         {"listen", oneOf(postgres.listen, {{"cluster", Listen::Cluster}, {"all", Listen::All}})},
@@ -294,6 +296,7 @@ Fields scheduleFields(RepositorySettings &repository)
         {"retain_differential", &repository.retainDifferential},
         {"full_schedule", &repository.fullSchedule},
         {"differential_schedule", &repository.differentialSchedule},
+        {"incremental_schedule", &repository.incrementalSchedule},
     };
 }
 
@@ -335,6 +338,10 @@ Fields fieldsOf(BackupSettings &backup)
     const Fields own{
         {"retain_full", Field::Former{[&backup](MapReader &map) { carryOverRetention(map, backup); }}},
         {"replicas_from_backup", &backup.replicasFromBackup},
+        {"from_replica", &backup.fromReplica},
+        {"server_port", &backup.serverPort},
+        {"options", &backup.options},
+        {"restore_objective_minutes", Field::Bounded{&backup.restoreObjectiveMinutes, 0, 100'000}},
         {"start_from_backup", &backup.startFromBackup},
         {"start_from_repository", &backup.startFromRepository},
         {"start_from_path", &backup.startFrom.path},
@@ -344,7 +351,9 @@ Fields fieldsOf(BackupSettings &backup)
         {"test", Fields{{"schedule", &backup.test.schedule},
                         {"host", &backup.test.host},
                         {"sql", &backup.test.sql},
-                        {"database", &backup.test.database}}},
+                        {"database", &backup.test.database},
+                        {"directory", &backup.test.directory},
+                        {"time_limit_minutes", Field::Bounded{&backup.test.timeLimitMinutes, 1, 100'000}}}},
     };
     return joinedFields({locationFields(backup, alwaysWritten), scheduleFields(backup), own});
 }

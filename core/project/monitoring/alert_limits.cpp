@@ -59,6 +59,8 @@ const std::vector<AlertThreshold> &alertThresholds()
          QT_TRANSLATE_NOOP("howdah::Alerts", "Pooler clients (%)")},
         {"site_lag_seconds", &AlertLimits::siteLagSeconds, 10, 10'000'000,
          QT_TRANSLATE_NOOP("howdah::Alerts", "Lag of the standby site (s)")},
+        {"stall_seconds", &AlertLimits::stallSeconds, 10, 1'000'000,
+         QT_TRANSLATE_NOOP("howdah::Alerts", "Backup or restore without progress (s)")},
     };
     return thresholds;
 }

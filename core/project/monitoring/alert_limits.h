@@ -34,6 +34,7 @@ struct AlertLimits {
     int poolerPausedLong = 60;     ///< seconds
     int poolerClientsPercent = 90; ///< of max_client_conn
     int siteLagSeconds = 60;
+    int stallSeconds = 1800; ///< no alert: long work fails after this time without progress
     bool operator==(const AlertLimits &) const = default;
 };
 

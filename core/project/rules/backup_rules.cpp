@@ -1,3 +1,4 @@
+#include "core/project/backup_options.h"
 #include "core/project/calendar.h"
 #include "core/project/rules/rules.h"
 #include "core/project/target/earlier_repository.h"
@@ -49,10 +50,11 @@ void checkSchedules(const Repository &backup, Findings &findings)
 {
     checkSchedule(backup.fullSchedule, backup.key("full_schedule"), findings);
     checkSchedule(backup.differentialSchedule, backup.key("differential_schedule"), findings);
+    checkSchedule(backup.incrementalSchedule, backup.key("incremental_schedule"), findings);
     if (!backup.fullSchedule.isEmpty())
         return;
     findings.warning("no-schedule", backup.key("full_schedule"),
-                     backup.differentialSchedule.isEmpty()
+                     backup.differentialSchedule.isEmpty() && backup.incrementalSchedule.isEmpty()
                          ? Text::tr("no backups are scheduled, so WAL accumulates in the repository")
                          : Text::tr("no full backups are scheduled, so the first full backup never expires"),
                      Text::tr("Set a schedule, such as \"Sun *-*-* 01:00:00\"."));
@@ -127,6 +129,26 @@ void checkRestoreTest(const Project &project, Findings &findings)
                          Text::tr("Name the database in which backup.test.sql runs."));
 }
 
+void checkLargeDatabaseSettings(const Project &project, Findings &findings)
+{
+    static const QRegularExpression directory(QStringLiteral(R"(\A(/[A-Za-z0-9_][A-Za-z0-9_.-]*)+\z)"));
+    const BackupSettings &backup = project.backup;
+    for (const Error &error : refusedBackupOptions(project))
+        findings.problem("backup-option", QStringLiteral("backup.options"), error.what, error.hint);
+    if (backup.fromReplica && !project.security.tls)
+        findings.problem("backup-from-replica", QStringLiteral("backup.from_replica"),
+                         Text::tr("backups from a replica require the cluster's certificates"),
+                         Text::tr("Turn on security.tls, or take the backups on the leader."));
+    if (!backup.test.directory.isEmpty() && !directory.match(backup.test.directory).hasMatch())
+        findings.problem("restore-test", QStringLiteral("backup.test.directory"),
+                         Text::tr("\"%1\" is not a valid directory for restore tests").arg(backup.test.directory),
+                         Text::tr("Use an absolute path of letters, digits, dots, hyphens and underscores."));
+    if (backup.restoreObjectiveMinutes > 0 && backup.test.schedule.isEmpty())
+        findings.warning("restore-objective", QStringLiteral("backup.restore_objective_minutes"),
+                         Text::tr("the restore time is measured by restore tests, but none are scheduled"),
+                         Text::tr("Set backup.test.schedule."));
+}
+
 } // namespace
 
 void checkBackup(const Project &project, Findings &findings)
@@ -150,6 +172,7 @@ void checkBackup(const Project &project, Findings &findings)
     }
     checkEarlierRepository(project, findings);
     checkRestoreTest(project, findings);
+    checkLargeDatabaseSettings(project, findings);
 }
 
 } // namespace howdah::rules

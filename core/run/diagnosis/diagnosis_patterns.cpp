@@ -239,7 +239,7 @@ const std::vector<FailurePattern> &failurePatterns()
         for (const std::span<const FailurePattern> part : {packagePatterns(), servicePatterns()})
             joined.insert(joined.end(), part.begin(), part.end());
         for (const std::span<const FailurePattern> part :
-             {extractPatterns(), upgradePatterns(), migrationPatterns(), sitePatterns()})
+             {extractPatterns(), upgradePatterns(), migrationPatterns(), sitePatterns(), stallPatterns()})
             joined.insert(joined.begin(), part.begin(), part.end());
         return joined;
     }();

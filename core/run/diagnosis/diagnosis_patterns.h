@@ -23,6 +23,7 @@ struct FailurePattern {
 [[nodiscard]] std::span<const FailurePattern> packagePatterns();
 [[nodiscard]] std::span<const FailurePattern> servicePatterns();
 /// The first parts: these codes follow a server log, in which other patterns could match.
+[[nodiscard]] std::span<const FailurePattern> stallPatterns();
 [[nodiscard]] std::span<const FailurePattern> extractPatterns();
 [[nodiscard]] std::span<const FailurePattern> upgradePatterns();
 [[nodiscard]] std::span<const FailurePattern> migrationPatterns();

@@ -4,6 +4,7 @@
 #include "core/run/engine/reboot.h"
 #include "core/run/host_note.h"
 #include "core/run/run_text.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
@@ -53,10 +54,16 @@ Result<CommandOutput> runDirect(const Command &command, Transport &transport, co
     }
 }
 
-Result<int> runCommand(const Command &command, Transport &transport, const CommandRun &run, const std::stop_token &stop)
+Result<int> runCommand(const Command &planned, Transport &transport, const CommandRun &run, const std::stop_token &stop)
 {
     if (stop.stop_requested())
         return fail(ErrorKind::Cancelled, RunText::tr("Stopped."));
+    const QString unit =
+        planned.mode() == CommandMode::Detached ? QStringLiteral("howdah-%1.service").arg(planned.unit()) : QString();
+    const Command command = planned.mustAdvance()
+                                ? planned.startedBy(hostScript("run_while_advancing.sh"),
+                                                    {QString::number(run.options.stallLimit.count()), unit})
+                                : planned;
     switch (command.mode()) {
     case CommandMode::Detached: return runDetached(command, transport, run, stop);
     case CommandMode::Reboot: return runReboot(command, transport, run, stop);

@@ -17,7 +17,7 @@ struct CommandRun {
 /// Carries out one command in the mode that it asks for and returns its exit status. A lost connection is made anew and the command
 /// repeated (Direct) or followed on (Detached), within the options. Errors: Connect (the host could not be had back), Auth, HostKey,
 /// Timeout, Cancelled (after a detached unit was ended), Blocked (another command runs in the unit), Usage (a detached command with input).
-[[nodiscard]] Result<int> runCommand(const Command &command, Transport &transport, const CommandRun &run,
+[[nodiscard]] Result<int> runCommand(const Command &planned, Transport &transport, const CommandRun &run,
                                      const std::stop_token &stop);
 
 /// Runs a command directly, and again when the connection is lost. Its output goes to the sink, if there is one, and into the result.

@@ -23,6 +23,7 @@ struct ExecutorOptions {
     /// What is wrong with the cluster, for the error of a wait that has timed out.
     std::function<QStringList(const ClusterFacts &)> problemsIn{};
     std::chrono::milliseconds pollInterval{1000};
+    std::chrono::seconds stallLimit{AlertLimits().stallSeconds}; ///< see Command::whileAdvancing()
 };
 
 struct RunReport {

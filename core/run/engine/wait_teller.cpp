@@ -30,26 +30,33 @@ QString awaited(const QString &word, const QString &detail)
     return {};
 }
 
-/// "howdah-progress DONE TOTAL RATE" of howdah.restore.files.
+/// "howdah-progress DONE TOTAL RATE [KIND]" of howdah/progress.py. A total of 0 is unknown.
 std::optional<TransferProgress> transferIn(const QString &line)
 {
-    static const QRegularExpression form(QStringLiteral(R"re(^howdah-progress (\d{1,18}) (\d{1,18}) (\d{1,18})$)re"));
+    static const QRegularExpression form(
+        QStringLiteral(R"re(^howdah-progress (\d{1,18}) (\d{1,18}) (\d{1,18})(?: backup| replay| copy)?$)re"));
     const QRegularExpressionMatch match = form.match(line);
     if (!match.hasMatch())
         return std::nullopt;
     const qint64 total = match.captured(2).toLongLong();
-    const qint64 done = std::min(match.captured(1).toLongLong(), total);
+    const qint64 done = std::min(match.captured(1).toLongLong(), total > 0 ? total : match.captured(1).toLongLong());
     const qint64 rate = match.captured(3).toLongLong();
-    return TransferProgress{done, total, rate, rate > 0 ? (total - done) / rate : -1};
+    return TransferProgress{done, total, rate, rate > 0 && total > 0 ? (total - done) / rate : -1};
 }
 
-QString transferText(const TransferProgress &progress)
+QString transferText(const TransferProgress &progress, const QString &kind)
 {
+    if (progress.total == 0)
+        return RunText::tr("Copied %1 at %2/s").arg(bytesText(progress.done), bytesText(progress.rate));
+    const QString amount = (kind == u"backup"   ? RunText::tr("Backed up %1 of %2")
+                            : kind == u"replay" ? RunText::tr("Replayed %1 of up to %2 of WAL")
+                            : kind == u"copy"   ? RunText::tr("Copied %1 of about %2")
+                                                : RunText::tr("Restored %1 of %2"))
+                               .arg(bytesText(progress.done), bytesText(progress.total));
     if (progress.rate == 0)
-        return RunText::tr("Restored %1 of %2").arg(bytesText(progress.done), bytesText(progress.total));
-    return RunText::tr("Restored %1 of %2 at %3/s; about %4 left")
-        .arg(bytesText(progress.done), bytesText(progress.total), bytesText(progress.rate),
-             spanText(progress.secondsLeft));
+        return amount;
+    return RunText::tr("%1 at %2/s; about %3 left")
+        .arg(amount, bytesText(progress.rate), spanText(progress.secondsLeft));
 }
 
 } // namespace
@@ -78,8 +85,8 @@ bool WaitTeller::takes(const QString &redactedLine)
     constexpr QLatin1Char space(' ');
     if (const std::optional<TransferProgress> transfer = transferIn(redactedLine)) {
         const std::scoped_lock lock(mutex_);
-        transfer_ = transfer;
-        summary_ = transferText(*transfer);
+        transfer_ = transfer->total > 0 ? transfer : std::nullopt;
+        summary_ = transferText(*transfer, redactedLine.section(space, 4));
         say(summary_);
         due_ = Clock::now() + interval_;
         return true;

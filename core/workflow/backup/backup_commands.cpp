@@ -24,7 +24,7 @@ Command listRepository(const Project &project, int repository)
 Command startBackup(const Project &project, const QString &type, int repository)
 {
     return Command::script(hostScript("start_backup.sh"), {backupUnit(project, type, repository)})
-        .within(std::chrono::hours(48))
+        .within(noTimeLimit)
         .shownAs(QStringLiteral("systemctl start %1").arg(backupUnit(project, type, repository)));
 }
 

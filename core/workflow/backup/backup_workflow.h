@@ -7,7 +7,7 @@ namespace howdah {
 /// Takes a backup on the leader, through the systemd unit that the timers use. The unit runs to its end even if the connection is lost.
 class BackupWorkflow final : public Workflow {
 public:
-    /// `type`: "full" or "diff".
+    /// `type`: "full", "diff" or "incr".
     explicit BackupWorkflow(QString type, int repository = 1) : type_(std::move(type)), repository_(repository) {}
 
     [[nodiscard]] WorkflowInfo info(const Project &project) const override;

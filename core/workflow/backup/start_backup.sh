@@ -1,9 +1,9 @@
 # shellcheck shell=sh
 # UNIT: runs the backup service, and follows its log.
 #
-# systemd lets a start wait for a running full backup, or join one of its own type. It reports success for a unit whose condition failed.
+# A start waits for a running backup, or joins one of its own type. systemd reports success for a unit whose condition failed.
 unit=$1
-for other in "$unit" "${unit%@*}@full.service"; do
+for other in "$unit" "${unit%@*}"@full.service "${unit%@*}"@diff.service "${unit%@*}"@incr.service; do
     [ "$(systemctl show -p ActiveState --value "$other")" != activating ] || { echo "howdah-backup-runs $other" && break; }
 done
 journalctl -f -u "$unit" --since "@$(date +%s)" -o cat 2>/dev/null &

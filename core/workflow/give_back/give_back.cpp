@@ -50,9 +50,8 @@ void planLeaving(const PlanContext &context, const Host &host, bool isPrimary, P
                      AdoptText::tr("unless this member is the leader: systemctl disable --now %1, then remove the unit")
                          .arg(unit))},
             {QStringLiteral("PostgreSQL")}));
-    for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"})
-        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                AdoptText::tr("the original server uses its own backup method")});
+    for (const QString &timer : backupTimers(context.project))
+        step.add(StoppedService{timer, AdoptText::tr("the original server uses its own backup method")});
     step.add(StoppedService{RestoreTestNames(context.project).timer(),
                             AdoptText::tr("the original server uses its own backup method")});
     step.add(StoppedService{MemberCheckNames{context.project.cluster}.unit(),

@@ -6,6 +6,8 @@
 #include "core/plan/context.h"
 #include "core/workflow/workflow_text.h"
 
+#include <climits>
+
 namespace howdah {
 
 namespace {
@@ -48,7 +50,12 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
                                             : WorkflowText::tr("Patroni rejected the request: %1").arg(answer.text)));
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
     const ClusterStatus now = clusterStatus(context.project, input.facts);
-    if (!isUnknowable && isSettled(operation, context.before, now))
+    // The next step follows the copy of a new replica.
+    const auto *copy = std::get_if<Reinitialize>(&operation);
+    const bool isCopying =
+        copy != nullptr
+        && input.facts.value(copy->member).patroni.value_or(QJsonObject())[u"state"].toString() == u"creating replica";
+    if (isCopying || (!isUnknowable && isSettled(operation, context.before, now)))
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
@@ -82,13 +89,27 @@ Change switchoverChange(const Switchover &switchover, const OperationContext &co
 
 } // namespace
 
-Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup)
+Command prepareSwitchover(const Project &project, bool mayCancelBackup)
 {
+    // A leader that is too sick for a checkpoint is a reason for the switchover that a person has asked for.
+    const int stallSeconds = std::min(project.thresholds.stallSeconds, mayCancelBackup ? 60 : INT_MAX);
+    const qint64 backupSeconds = mayCancelBackup ? switchoverBackupWait.count() : 300;
+    const QString whenBusy = mayCancelBackup ? QStringLiteral("continue") : QStringLiteral("fail");
     return serverScript(project, "prepare_switchover.sh",
-                        QStringLiteral("%1 %2\n")
-                            .arg(backupLimit.count())
-                            .arg(QLatin1String(mayCancelBackup ? "continue" : "fail")))
-        .shownAs(WorkflowText::tr("wait up to %1 s for a running backup, then CHECKPOINT").arg(backupLimit.count()));
+                        QStringLiteral("%1 %2 %3\n").arg(backupSeconds).arg(whenBusy).arg(stallSeconds))
+        .within(noTimeLimit)
+        .shownAs(WorkflowText::tr("wait up to %1 s for a running backup, then CHECKPOINT").arg(backupSeconds));
+}
+
+Change awaitBackup(const Project &project)
+{
+    const QString input = QStringLiteral("-1 fail %1\n").arg(project.thresholds.stallSeconds);
+    Change change{WorkflowText::tr("Wait for a running backup"), {}, {}, {}, {}};
+    change.commands.push_back(serverScript(project, "prepare_switchover.sh", input)
+                                  .within(noTimeLimit)
+                                  .shownAs(WorkflowText::tr("wait until no backup is running")));
+    change.progress = switchoverProgress;
+    return change;
 }
 
 OperationAnswer answerOf(const Operation &operation, const Result<CommandOutput> &output)
@@ -110,10 +131,7 @@ Change operationChange(const Operation &operation, const OperationContext &conte
     const auto *switchover = std::get_if<Switchover>(&operation);
     if (switchover == nullptr || switchover->at.isValid())
         return requestAndWait(operation, context, title);
-    // A leader that is too sick for a checkpoint is a reason for the switchover, so a failure is ignored.
-    return switchoverChange(
-        *switchover, context, title,
-        prepareSwitchover(context.project, switchoverBackupWait, true).within(switchoverBackupWait + 60s).request());
+    return switchoverChange(*switchover, context, title, prepareSwitchover(context.project, true).request());
 }
 
 std::vector<Change> takePreparation(Change &change)
@@ -150,7 +168,7 @@ Change switchoverIfLeader(const Project &project, const QString &member, const S
     OperationContext context{project, {}, restPassword};
     context.before.leader = member;
     const QString title = WorkflowText::tr("Switch over from %1").arg(member);
-    Change change = switchoverChange({}, context, title, prepareSwitchover(project, 300s, false).within(1h));
+    Change change = switchoverChange({}, context, title, prepareSwitchover(project, false));
     change.when =
         Wait{WorkflowText::tr("the leader is known; skip the switchover unless the leader is %1").arg(member), 120s,
              [=](const WaitInput &input) {

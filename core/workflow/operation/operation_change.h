@@ -15,8 +15,10 @@ struct OperationContext {
     std::stop_token abandon{}; ///< ends the wait for the result; the operation itself continues in the cluster
 };
 
-/// Waits for a running backup on the leader, and runs a checkpoint.
-[[nodiscard]] Command prepareSwitchover(const Project &project, std::chrono::seconds backupLimit, bool mayCancelBackup);
+/// Waits for a running backup on the leader, and runs a checkpoint. The checkpoint may take as long as it advances.
+[[nodiscard]] Command prepareSwitchover(const Project &project, bool mayCancelBackup);
+/// Waits for as long as a backup advances. That can take hours, so it belongs in a step before all checks.
+[[nodiscard]] Change awaitBackup(const Project &project);
 
 /// Sends the request once, and waits until the cluster shows the result. A lost or unclear answer is no failure: the cluster's state decides.
 /// Runs on callFor().member. Not for a rolling restart, which is a series of these.

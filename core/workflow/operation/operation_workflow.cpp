@@ -5,6 +5,7 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/postgres/lost_slot.h"
 #include "core/plan/client_guard/client_guard.h"
+#include "core/plan/recipes/patroni/await_member.h"
 #include "core/project/member_slot.h"
 #include "core/project/required_secrets.h"
 #include "core/run/survey/watch.h"
@@ -96,6 +97,17 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
     Step &step = appendStep(plan, status.leader, QStringLiteral("slot"), title);
     step.changes.push_back({title, {}, {recreate.shownAs(title)}, {}, {}});
     step.optional = true;
+}
+
+void addCopyWait(Plan &plan, const Operation &operation, const Project &project, const ClusterStatus &status)
+{
+    const auto *reinitialize = std::get_if<Reinitialize>(&operation);
+    const MemberStatus *member = reinitialize != nullptr ? memberOf(status, reinitialize->member) : nullptr;
+    if (member == nullptr)
+        return;
+    const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
+    appendStep(plan, member->name, QStringLiteral("copy"), title)
+        .changes.push_back({title, {}, {awaitNewReplica(project, member->dataDirectory)}, {}, {}});
 }
 
 QStringList leadersAfter(const Operation &turn, const ClusterStatus &status)
@@ -207,6 +219,7 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         step.changes.push_back(change);
         requests.push_back({step.id, interruptedReplica(turn, context.before), pause});
     }
+    addCopyWait(plan, operation_, snapshot.project, context.before);
     for (const Request &request : requests) {
         if (!request.replica.isEmpty())
             drainReplica(plan, {request.step, request.step}, request.replica, snapshot.project, snapshot.facts);
@@ -247,6 +260,8 @@ Outcome OperationWorkflow::verify(const Prepared &prepared, const RunReport &rep
         // A reinitialization goes on, and its answer names the directory with the old data.
         if (answer.answered == Answered::Done && started.size() == std::ssize(turns))
             outcome.error->evidence = answer.text;
+        if (abandon_.stop_requested())
+            outcome.error->kind = ErrorKind::NotConverged;
         return outcome;
     }
     // leaderGuard() has refused the step before its request.

@@ -34,15 +34,9 @@ namespace {
 
 using namespace std::chrono_literals;
 
-/// Also those of a repository or a schedule that the project no longer has.
 QStringList jobTimers(const Project &project)
 {
-    QStringList timers{RestoreTestNames(project).timer()};
-    for (const int number : {1, 2}) {
-        for (const char *type : {"full", "diff"})
-            timers << repositoryOf(project, number).timer(project.cluster, QLatin1String(type));
-    }
-    return timers;
+    return QStringList{RestoreTestNames(project).timer()} + backupTimers(project);
 }
 
 /// The timers come first, so that they start no job meanwhile.

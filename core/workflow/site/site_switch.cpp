@@ -107,7 +107,7 @@ void SiteSwitchWorkflow::addDemotion(Plan &plan, const SiteView &from, const Sit
     if (from.site.role == SiteRole::Primary) {
         if (from.hasLeader())
             addSiteStep(plan, leader, "checkpoint", WorkflowText::tr("Wait for a running backup, and run a checkpoint"),
-                        {prepareSwitchover(project, switchoverBackupWait, true).within(std::chrono::hours(1))});
+                        {prepareSwitchover(project, true)});
         Step &demote = addSiteStep(
             plan, leader, "demote", WorkflowText::tr("Demote %1; downtime starts").arg(project.cluster),
             {siteControl(project, {QStringLiteral("demote"), standbyLeader}).detached(QStringLiteral("site-demote"))});

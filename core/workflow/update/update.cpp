@@ -5,6 +5,7 @@
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
+#include "core/workflow/operation/operation_change.h"
 #include "core/workflow/update/host_update.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/update_commands.h"
@@ -115,6 +116,14 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
         StepBuilder step(stepId(*host, "update"), context->factsOf(*host), PlanText::tr("Update the host"));
         if (update.leavesService())
             leaving.push_back({host->name, {step.id(), step.id()}});
+        if (host == context->leader && update.leavesService()) {
+            // A maintenance window that ends meanwhile keeps the next step from starting.
+            StepBuilder wait(stepId(*host, "backup-wait"), context->factsOf(*host),
+                             PlanText::tr("Wait for a running backup"));
+            wait.needs(std::exchange(before, {wait.id()}));
+            wait.addChange(awaitBackup(project));
+            builder.add(std::move(wait));
+        }
         if (update.pausesForSwitchover()) {
             StepBuilder switchover(stepId(*host, "switchover"), context->factsOf(*host), PlanText::tr("Switch over"));
             switchover.needs(std::exchange(before, {switchover.id()}));

@@ -43,6 +43,7 @@ Command awaitAllVoters(const Project &project)
 Command awaitCaughtUp(const PlanContext &context, const Host &host)
 {
     return onMember(context, host, "await_caught_up.sh")
+        .within(noTimeLimit)
         .shownAs(PlanText::tr("poll pg_stat_wal_receiver until the member is streaming with less than 16 MiB of lag"));
 }
 

@@ -311,6 +311,7 @@ Command UpgradeCommands::analyze(const QString &member) const
 {
     return program("upgrade.member", "analyze", member)
         .detached(QStringLiteral("upgrade-statistics"))
+        .whileAdvancing()
         .shownAs(WorkflowText::tr("vacuumdb --all to analyze every table, then ANALYZE for each partitioned table"));
 }
 

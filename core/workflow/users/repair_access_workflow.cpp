@@ -53,8 +53,7 @@ Plan RepairAccessWorkflow::plan(const Snapshot &snapshot) const
                   {}}}};
     Plan plan;
     const QString title = WorkflowText::tr("Repair the access of %1").arg(subject_);
-    const Command repair =
-        accessProgram(snapshot.project, "repair", {subject_}).within(std::chrono::hours(1)).shownAs(title);
+    const Command repair = accessProgram(snapshot.project, "repair", {subject_}).whileAdvancing().shownAs(title);
     appendStep(plan, leader, QStringLiteral("repair-access"), title).changes.push_back({title, {}, {repair}, {}, {}});
     return plan;
 }

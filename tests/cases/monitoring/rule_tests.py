@@ -276,6 +276,9 @@ def backup_cases() -> List[Case]:
               "repository-unreadable problem repo=1"),
         fault("unreadable for one member", {fact("pg2", "backup_repository_readable", repo="1"): 0}, 15 * MINUTE,
               "repository-unreadable warning host=pg2 repo=1"),
+        Case("a restore is too slow by the newest test, and not by an older one", {
+            **tested("pg2", "passed", "", MINUTE), fact("pg1", "restore_estimate_seconds", repo="1"): 100,
+            fact("pg2", "restore_estimate_seconds", repo="1"): 4000}, {4 * MINUTE: [], 8 * MINUTE: ["restore-time warning"]}, MINUTE),
         fault("no backup", none, 15 * MINUTE, "backup-missing problem repo=1"),
         Case("the first backup is running", {**none, fact("pg1", "backup_running", repo="1"): 1}, {30 * MINUTE: []}, MINUTE),
         Case("overdue backups and restore test", {}, {

@@ -753,6 +753,16 @@ groups:
     annotations:
       summary: "The scheduled restore test of repository {{ $labels.repo }} has had no result for more than {{ 691200.0 | humanizeDuration }}."
       next_step: "Check journalctl -u 'restore_test_*' on the members, or run howdahctl verify."
+  - alert: restore-time
+    expr: |
+      min by (cluster) (howdah_restore_estimate_seconds{job="demo-node"} and on (cluster, host, repo)
+        howdah_restore_test_timestamp_seconds{job="demo-node", result="passed"}
+        >= on (cluster, repo) group_left howdah:restore_test_passed{cluster="demo"}) > 3600
+    for: 5m
+    labels: {severity: warning}
+    annotations:
+      summary: "A restore would take about {{ $value | humanizeDuration }}, but the objective is {{ 3600.0 | humanizeDuration }}."
+      next_step: "Take a backup now. howdahctl status proposes a schedule that meets the objective."
 
   # Disks.
   - alert: disk-filling

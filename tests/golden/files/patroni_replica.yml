@@ -138,7 +138,7 @@ postgresql:
     - pgbackrest
     - copy_leader
   pgbackrest:
-    command: "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; setsid /usr/local/lib/howdah/replica-layout restore /data1/data_prod /usr/bin/pgbackrest --stanza=prod --delta --type=standby restore & wait $! && rm -rf /data1/data_prod.copying'"
+    command: "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; setsid /usr/local/lib/howdah/replica-layout restore /data1/data_prod /usr/bin/pgbackrest --stanza=prod --delta --type=standby restore & wait $! && rm -rf /data1/data_prod.copying && exec /usr/local/lib/howdah/catch-up /etc/member_check_prod.conf'"
     keep_data: true
     no_params: true
   copy_leader:

@@ -36,7 +36,7 @@ prepare_full_cluster() {
     edit "p['postgres'].update(wal_parent='/data2', temp_parent='/data2', tablespaces=[{'name': 'fast', 'parent': '/data2'}])
 p['patroni'].update(synchronous_mode='strict', self_fencing=True)
 p['haproxy']['read_fallback'] = True
-p['backup'].update(encrypt=True, test={'schedule': 'Sun *-*-* 05:00:00'}, second=dict(p['backup'], path='/full-second'))
+p['backup'].update(encrypt=True, from_replica=True, test={'schedule': 'Sun *-*-* 05:00:00'}, second=dict(p['backup'], path='/full-second'))
 p['monitoring'] = $monitoring
 s = json.load(open('$secrets')) | {'monitoring/webhook-url': 'https://127.0.0.1:9/'}
 json.dump(s | {name.replace('backup/', 'backup2/'): value for name, value in s.items()}, open('$secrets', 'w'))"

@@ -43,6 +43,8 @@ TEST(Promises, OfTheStatus)
     pooled.addEndpoints();
     pooled.lose("lb2");
     ClusterStatus upgraded = pooled.status();
+    upgraded.backups.push_back(upgraded.backups.at(0));
+    upgraded.backups.back().replica = "pg2";
     upgraded.earlierBackups = upgraded.backups;
     upgraded.site = SiteStatus();
     upgraded.logical = {.present = {{"adhoc", "app"}},

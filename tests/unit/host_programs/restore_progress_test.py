@@ -2,7 +2,7 @@
 
 import pytest
 
-from howdah.restore.files import progress_line
+from howdah.progress import progress_line
 
 
 @pytest.mark.parametrize("percent, seconds, expected", [

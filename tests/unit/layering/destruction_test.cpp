@@ -126,6 +126,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
         QStringLiteral(R"(\brm -(r|rf|fr|R)\b)"),
         {QStringLiteral("core/facts/facts.sh"), QStringLiteral("core/cluster/proof.sh"),
          QStringLiteral("core/remote/ssh/shell_protocol.cpp"),
+         QStringLiteral("core/facts/live/check_repository.sh"), // its notes of what it has verified
          QStringLiteral("core/plan/recipes/pgbackrest/create_stanza.sh"),
          QStringLiteral("core/plan/recipes/pgbackrest/trial_repository.sh"),
          QStringLiteral("core/workflow/restore/point_in_time/scripts/archive_wal.sh"),
@@ -139,7 +140,7 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
          QStringLiteral("core/workflow/site/site_rejoin.cpp"),   // only as the description of a command
          QStringLiteral("core/plan/member_check/member_check_recipe.cpp"), // the programs of an earlier release
          QStringLiteral("core/tools/scripts/data_layout.sh")});
-    expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying')"),
+    expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying )"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
     // Of a copy that is under way or was cut off, before it had the name of a data directory. replica-layout also removes, in
     // Patroni's place, the data of a member that Patroni was asked to reinitialize.

@@ -132,7 +132,9 @@ TEST(HostScripts, each_has_a_unique_name_and_is_used_and_each_that_is_used_exist
 {
     QMap<QString, QString> scripts = scriptFiles();
     scripts.insert(filesIn({"core"}, {"*.sql"}));
-    scripts.removeIf([](const auto &file) { return file.key().startsWith("core/programs/howdah/"); });
+    scripts.removeIf([](const auto &file) {
+        return file.key().startsWith("core/programs/howdah/") && !file.key().endsWith("/howdah/progress.py");
+    });
     QStringList used;
     const auto collect = [&](const QMap<QString, QString> &files, const char *pattern) {
         const QRegularExpression form(pattern);
@@ -165,9 +167,11 @@ TEST(HostScripts, tools_are_called_from_one_place)
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
-    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"), "core/plan/member_check/wal_command.sh\n"
-                                                                        "core/tools/scripts/pgbackrest.sh\n"
-                                                                        "templates/pgbackrest_CLUSTER@.service\n");
+    EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
+              "core/plan/member_check/wal_command.sh\n"
+              "core/tools/scripts/pgbackrest.sh\n"
+              "templates/pgbackrest_CLUSTER@.service\n"
+              "templates/pgbackrest_server_CLUSTER.service\n");
     EXPECT_EQ(matching(files, R"((?<!\w)patronictl"?,? +"?[a-z-])"), "core/tools/scripts/patronictl.sh\n"
                                                                      "templates/give-back\n"
                                                                      "templates/pc\n");

@@ -118,6 +118,8 @@ TEST(PrometheusFiles, EveryThresholdChangesTheRules)
 {
     const std::string standard = rulesOf(rulesSample());
     for (const AlertThreshold &threshold : alertThresholds()) {
+        if (threshold.value == &AlertLimits::stallSeconds)
+            continue; // a limit of operations, without an alert
         Project project = rulesSample();
         project.thresholds.*threshold.value += 1;
         EXPECT_TRUE(rulesOf(project) != standard) << threshold.key;

@@ -22,6 +22,7 @@ inline Project rulesSample()
     project.patroni.synchronousMode = SynchronousMode::Strict;
     project.backup.type = RepositoryType::Posix;
     project.backup.test.schedule = "Sun *-*-* 05:00:00";
+    project.backup.restoreObjectiveMinutes = 60;
     project.peerSite.cluster = "west";
     project.pooler.enabled = true;
     project.haproxy.virtualIp = "10.1.0.50";

@@ -49,7 +49,8 @@ std::vector<NamedScript> namedScripts()
                 add(sources, "modules");
         }
     }
-    add(hostProgramFile({"member.wal_transfer", "site.control", "member.check"}), "member programs");
+    add(hostProgramFile({"member.wal_transfer", "site.control", "member.check", "member.backup", "member.catch_up"}),
+        "member programs");
     std::ranges::sort(all, [](const NamedScript &one, const NamedScript &other) {
         return one.text.size() == other.text.size() ? one.name < other.name : one.text.size() > other.text.size();
     });

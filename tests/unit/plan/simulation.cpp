@@ -71,6 +71,8 @@ bool preparesHost(HostFacts &host, const QString &shown, const QStringList &args
         host.files[args.first()].kind = FileKind::Other;
     } else if (shown.contains(QLatin1String("journalctl --flush"))) {
         host.files[args.first()] = directoryOf("root", "systemd-journal", 02755, false);
+    } else if (shown.contains(QLatin1String("vm.nr_overcommit_hugepages"))) {
+        EXPECT_FALSE(host.container);
     } else if (shown.startsWith(QLatin1String("date +%s >"))) {
         host.files[args.first()].kind = FileKind::File;
     } else if (shown.contains(QLatin1String("until PostgreSQL presents"))) {
@@ -262,6 +264,8 @@ void Simulation::runProgram(const Step &step, const Command &command)
         EXPECT_TRUE(argv.contains("-c")) << "only to check the configuration";
     else if (program == QLatin1String("pgbackrest"))
         pgbackrest(argv);
+    else if (program.endsWith(QLatin1String("/run-backup")))
+        pgbackrest(argv.mid(2));
     else if (program.endsWith(QLatin1String("/psql")))
         psql(argv, command.input());
     else if (argv.contains("patronictl"))

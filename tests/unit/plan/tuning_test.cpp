@@ -157,5 +157,25 @@ TEST(TunedParameters, postgresql_takes_what_is_computed)
     }
 }
 
+TEST(ScaledTuning, AppliesOnlyIfTheProjectAsks)
+{
+    const HostSize large{512 * gigabyte, 64};
+    PostgresSettings postgres;
+    const QMap<QString, QString> basic = tunedParameters(large, postgres, {18});
+    EXPECT_EQ(basic, tunedParameters(large, postgres));
+    EXPECT_EQ(basic["max_parallel_workers_per_gather"], "32");
+    EXPECT_FALSE(basic.contains("autovacuum_vacuum_cost_limit"));
+
+    postgres.tuning = howdah::Tuning::Scaled;
+    const QMap<QString, QString> scaled = tunedParameters(large, postgres, {18});
+    EXPECT_EQ(scaled["max_parallel_workers_per_gather"], "8");
+    EXPECT_EQ(scaled["autovacuum_vacuum_cost_limit"], "2000");
+    EXPECT_EQ(scaled["io_workers"], "16");
+    EXPECT_EQ(scaled["wal_compression"], "lz4");
+    EXPECT_FALSE(tunedParameters(large, postgres, {17}).contains("io_workers"));
+    EXPECT_FALSE(tunedParameters(large, postgres, {14}).contains("wal_compression"));
+    EXPECT_FALSE(tunedParameters(large, postgres, {18, PackageSource::Custom}).contains("wal_compression"));
+}
+
 } // namespace
 } // namespace howdah::test::tuning_test

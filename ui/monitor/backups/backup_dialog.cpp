@@ -15,6 +15,7 @@ BackupDialog::BackupDialog(Workspace &workspace, QWidget *parent)
 {
     type_->addItem(tr("Full: the entire database cluster"), QStringLiteral("full"));
     type_->addItem(tr("Differential: changes since the last full backup"), QStringLiteral("diff"));
+    type_->addItem(tr("Incremental: changes since the last backup"), QStringLiteral("incr"));
     type_->setAccessibleName(tr("Backup type"));
     for (const Repository &repository : repositoriesOf(workspace.monitor.project()))
         repository_->addItem(
@@ -33,11 +34,18 @@ void BackupDialog::replan()
     const QString type = type_->currentData().toString();
     ComparedPlan current =
         planFromMonitor(workspace(), std::make_shared<BackupWorkflow>(type, repository_->currentIndex() == 1 ? 2 : 1));
-    current.forecast.title = type == u"full" ? tr("Full backup") : tr("Differential backup");
-    current.forecast.effects << tr("The data directory of %1 is copied to the repository. Clients are not interrupted.")
-                                    .arg(workspace().monitor.status().leader)
-                             << tr("Backups beyond the retention limit are then expired.")
-                             << tr("The backup continues on the host if you close Howdah.");
+    current.forecast.title = type == u"full"   ? tr("Full backup")
+                             : type == u"diff" ? tr("Differential backup")
+                                               : tr("Incremental backup");
+    const QString leader = workspace().monitor.status().leader;
+    current.forecast.effects
+        << (workspace().monitor.project().backup.fromReplica
+                ? tr("The data directory of a replica, or else of %1, is copied to the repository. "
+                     "Clients are not interrupted.")
+                : tr("The data directory of %1 is copied to the repository. Clients are not interrupted."))
+               .arg(leader)
+        << tr("Backups beyond the retention limit are then expired.")
+        << tr("The backup continues on the host if you close Howdah.");
     setPlan(std::move(current));
 }
 

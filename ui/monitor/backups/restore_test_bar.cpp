@@ -2,10 +2,13 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/cluster/status/restore_tests.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
+#include <QLabel>
 #include <QPushButton>
 #include <QTextDocument>
 #include <QVBoxLayout>
@@ -31,18 +34,26 @@ Chip restoreTestChip(const RestoreTestStatus &test, const std::vector<Alert> &al
                    && alert.subject == QStringLiteral("repo%1").arg(test.repository);
         }))
         return stateChip(State::Warning, RestoreTestBar::tr("A test is overdue. %1").arg(passed));
+    if (test.lastPassed && !test.lastPassed->omitted.isEmpty())
+        return stateChip(State::Warning, RestoreTestBar::tr("The time limit ended its checks. %1").arg(passed));
     return test.lastPassed ? stateChip(State::Ok, passed) : Chip{passed};
 }
 
 } // namespace
 
 RestoreTestBar::RestoreTestBar(QWidget *parent)
-    : QWidget(parent), results_{new ChipLabel, new ChipLabel}, test_(new QPushButton(tr("&Test restore…")))
+    : QWidget(parent),
+      results_{new ChipLabel, new ChipLabel},
+      estimate_(mutedLabel()),
+      test_(new QPushButton(tr("&Test restore…")))
 {
     test_->setProperty("changesHosts", true);
     auto *column = new QVBoxLayout;
     for (ChipLabel *result : results_)
         column->addWidget(result, 0, Qt::AlignLeft);
+    estimate_->setWordWrap(true);
+    estimate_->setTextFormat(Qt::PlainText);
+    column->addWidget(estimate_);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->addLayout(column, 1);
@@ -68,6 +79,11 @@ void RestoreTestBar::refresh(const ClusterMonitor &monitor, bool readOnly)
                                                                             : restoreTestCause(*last);
         results_[i]->setToolTip(last ? Qt::convertFromPlainText(details, Qt::WhiteSpaceNormal) : details);
     }
+    const std::optional<RestoreEstimate> fastest = fastestRestoreEstimate(monitor.status());
+    estimate_->setText(
+        fastest && tests.size() > 1
+            ? tr("Repository %1: %2").arg(QString::number(fastest->repository), restoreEstimateText(fastest))
+            : restoreEstimateText(fastest));
     const QString running = runningRestoreTest(monitor.project(), monitor.facts());
     const QString why = readOnly                           ? tr("Read-only mode is on")
                         : !running.isEmpty()               ? tr("A restore test is running on %1").arg(running)

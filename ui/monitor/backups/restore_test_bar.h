@@ -6,13 +6,14 @@
 
 #include <array>
 
+class QLabel;
 class QPushButton;
 
 namespace howdah::ui {
 
 class ChipLabel;
 
-/// The last restore test of each repository, and the button that runs one.
+/// The last restore test of each repository, the time that a restore takes, and the button that runs a test.
 class RestoreTestBar final : public QWidget {
     Q_OBJECT
 
@@ -26,6 +27,7 @@ Q_SIGNALS:
 
 private:
     std::array<ChipLabel *, 2> results_;
+    QLabel *estimate_;
     QPushButton *test_;
 };
 

@@ -65,6 +65,7 @@ bool OperationRun::stopWaiting()
     if (!operation_ || !std::holds_alternative<Reinitialize>(*operation_))
         return false;
     std::static_pointer_cast<OperationWorkflow>(compared()->workflow)->stopWaiting();
+    Run::requestStop();
     return true;
 }
 

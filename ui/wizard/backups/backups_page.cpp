@@ -6,6 +6,7 @@
 #include "ui/wizard/backups/backups_meaning.h"
 #include "ui/wizard/backups/bucket_card.h"
 #include "ui/wizard/backups/clone/clone_fold.h"
+#include "ui/wizard/backups/large_database_fields.h"
 #include "ui/wizard/backups/repository_fields.h"
 #include "ui/wizard/backups/restore_test_fields.h"
 
@@ -38,6 +39,7 @@ BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
     options_ = advanced(tr("Repository options"));
     first_->addOptions(options_);
     addRestoreFields(options_);
+    addLargeDatabaseFields(*this, *bindings_);
     Form *second = advanced(tr("Second repository"));
     second_->addLocation(second);
     second_->addOptions(second);

@@ -329,6 +329,9 @@ void RepositoryFields::addSchedule(Form *form)
              &RepositorySettings::fullSchedule);
     schedule("differential_schedule", tr("Differential"), tr("Changes since the last full backup."),
              tr("Change the differential backup schedule"), &RepositorySettings::differentialSchedule);
+    schedule("incremental_schedule", tr("Incremental"),
+             tr("Changes since the last backup. Shortens the WAL replay of a restore."),
+             tr("Change the incremental backup schedule"), &RepositorySettings::incrementalSchedule);
     add(
         form, "retain_days", tr("Retention"), tr("Change the retention"), countField(tr(" days")),
         [](auto &it) -> auto & { return it.retainDays; },

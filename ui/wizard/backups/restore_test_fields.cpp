@@ -20,6 +20,15 @@ QString restoreTestKey(const char *name)
     return QStringLiteral("backup.test.") + QLatin1String(name);
 }
 
+QSpinBox *minutesField(int minimum)
+{
+    auto *field = new QSpinBox;
+    field->setRange(minimum, 100'000);
+    field->setSuffix(RestoreTestText::tr(" min"));
+    field->setMaximumWidth(160);
+    return field;
+}
+
 } // namespace
 
 void addRestoreTestFields(FormPage &page, FieldBindings &bindings)
@@ -42,6 +51,30 @@ void addRestoreTestFields(FormPage &page, FieldBindings &bindings)
     form->addField(restoreTestKey("host"), RestoreTestText::tr("Test host"), host);
     bindings.bind(
         host, restoreTestKey("host"), step, [](auto &project) -> auto & { return project.backup.test.host; });
+
+    auto *directory = new QLineEdit;
+    directory->setPlaceholderText(RestoreTestText::tr("Next to the data directory"));
+    form->addField(restoreTestKey("directory"), RestoreTestText::tr("Test directory"), directory,
+                   RestoreTestText::tr("An existing directory on another disk, for the restored data."));
+    bindings.bind(
+        directory, restoreTestKey("directory"), step,
+        [](auto &project) -> auto & { return project.backup.test.directory; });
+
+    QSpinBox *limit = minutesField(1);
+    form->addField(restoreTestKey("time_limit_minutes"), RestoreTestText::tr("Time limit"), limit,
+                   RestoreTestText::tr("After it, a test replays no further WAL and ends its checks."));
+    bindings.bind(
+        limit, restoreTestKey("time_limit_minutes"), step,
+        [](auto &project) -> auto & { return project.backup.test.timeLimitMinutes; });
+
+    const QString objectiveKey = QStringLiteral("backup.restore_objective_minutes");
+    QSpinBox *objective = minutesField(0);
+    objective->setSpecialValueText(RestoreTestText::tr("None"));
+    form->addField(objectiveKey, RestoreTestText::tr("Restore objective"), objective,
+                   RestoreTestText::tr("An alert is raised when a restore would take longer, at the tested rates."));
+    bindings.bind(
+        objective, objectiveKey, RestoreTestText::tr("Change the restore objective"),
+        [](auto &project) -> auto & { return project.backup.restoreObjectiveMinutes; });
 
     auto *sql = new QPlainTextEdit;
     sql->setFont(codeFont());

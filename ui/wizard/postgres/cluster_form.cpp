@@ -76,6 +76,13 @@ void addSystemFields(Form *form, FieldBindings &bindings)
     bindings.bind(
         time, QStringLiteral("os.time_sync"), PostgresPage::tr("Change time synchronization"),
         [](auto &project) -> auto & { return project.os.timeSync; });
+
+    auto *hugePages = new QCheckBox(PostgresPage::tr("Use huge pages for shared memory"));
+    form->addField(QStringLiteral("postgres.huge_pages"), PostgresPage::tr("Memory"), hugePages,
+                   PostgresPage::tr("Saves memory with large buffers and many connections."));
+    bindings.bind(
+        hugePages, QStringLiteral("postgres.huge_pages"), PostgresPage::tr("Change huge pages"),
+        [](auto &project) -> auto & { return project.postgres.hugePages; });
 }
 
 } // namespace howdah::ui

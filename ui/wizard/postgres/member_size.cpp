@@ -1,6 +1,7 @@
 #include "ui/wizard/postgres/member_size.h"
 
 #include "core/plan/host_size.h"
+#include "core/platform/platform.h"
 
 #include <QRegularExpression>
 
@@ -19,6 +20,7 @@ std::optional<MemberSize> memberSize(const Project &project, const HostKnowledge
             size.smallestMemory = host->name;
         size.smallest = size.checked.isEmpty() ? own : smallerOf(size.smallest, own);
         size.checked << host->name;
+        size.version = platformFor(project, facts->os).value_or(Platform()).postgresVersion;
     }
     return size.checked.isEmpty() ? std::nullopt : std::optional(size);
 }

@@ -13,9 +13,11 @@ struct MemberSize {
     QStringList checked;    ///< their names
     QString smallestMemory; ///< the host with the least memory
     int members = 0;        ///< PostgreSQL hosts of the project
+    int version = 0;        ///< the major version that they run or will get; 0 = unknown
     bool operator==(const MemberSize &other) const
     {
-        return smallest == other.smallest && checked == other.checked && members == other.members;
+        return smallest == other.smallest && checked == other.checked && members == other.members
+               && version == other.version;
     }
 };
 

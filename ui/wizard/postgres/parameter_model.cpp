@@ -168,9 +168,10 @@ void ParameterModel::follow()
     const std::optional<MemberSize> size = memberSize(project, workspace_.knowledge);
     PostgresSettings withoutOwn = project.postgres;
     withoutOwn.parameters.clear();
+    const ServerBuild build{size ? size->version : project.postgres.version, project.packages.source};
     // Which parameters are set does not hang on the size; their values do.
-    const QMap<QString, QString> computed = tunedParameters(size ? size->smallest : HostSize(), withoutOwn);
-    const QMap<QString, QString> bySize = tunedParameters(HostSize{qint64{1} << 40, 512, 0}, withoutOwn);
+    const QMap<QString, QString> computed = tunedParameters(size ? size->smallest : HostSize(), withoutOwn, build);
+    const QMap<QString, QString> bySize = tunedParameters(HostSize{qint64{1} << 40, 512, 0}, withoutOwn, build);
 
     QMap<QString, Row> rows;
     const int version = project.postgres.version > 0 ? std::min(project.postgres.version, newestKnownPostgres())

@@ -31,7 +31,16 @@ PostgresPage::PostgresPage(Workspace &workspace, QWidget *parent)
     addExtensionFields(form, *bindings_);
     form->addField(QStringLiteral("postgres.databases"), tr("Databases"), new DatabasesField(workspace.document));
 
-    advanced(tr("Parameters"))->addWideField(QStringLiteral("postgres.parameters"), parameters_);
+    Form *parameters = advanced(tr("Parameters"));
+    auto *tuning = new QComboBox;
+    tuning->addItem(tr("Scaled: also for hosts with many cores"), static_cast<int>(Tuning::Scaled));
+    tuning->addItem(tr("Basic: as in Howdah 0.9"), static_cast<int>(Tuning::Basic));
+    tuning->setMaximumWidth(320);
+    parameters->addField(QStringLiteral("postgres.tuning"), tr("Computed values"), tuning);
+    bindings_->bind(
+        tuning, QStringLiteral("postgres.tuning"), tr("Change the computed parameters"),
+        [](auto &project) -> auto & { return project.postgres.tuning; });
+    parameters->addWideField(QStringLiteral("postgres.parameters"), parameters_);
     advanced(tr("Passwords"))->addWide(new PasswordsCard(workspace));
     addFailoverFields(advanced(tr("Failover")), *bindings_);
     addInitializationFields(advanced(tr("Initialization")), *bindings_);

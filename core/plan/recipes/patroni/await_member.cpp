@@ -58,7 +58,31 @@ QString shown(const QString &data, MemberStart start, const QString &anew)
     return parts.join(QStringLiteral("; "));
 }
 
+/// `more`: the arguments of the script from BIN on.
+Command awaitMemberCommand(const Project &project, const QString &path, const QString &data, const QStringList &more)
+{
+    const QStringList words{QStringLiteral("bash"),
+                            QStringLiteral("-u"),
+                            QStringLiteral("-c"),
+                            hostScript("await_member.sh"),
+                            QStringLiteral("howdah"),
+                            project.patroniUnit(),
+                            QString::number(project.patroni.restPort),
+                            path,
+                            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
+                            data,
+                            project.cluster};
+    return Command::program(words + more + QStringList{QString::number(project.thresholds.stallSeconds)})
+        .within(noTimeLimit);
+}
+
 } // namespace
+
+Command awaitNewReplica(const Project &project, const QString &data)
+{
+    return awaitMemberCommand(project, pathOf(MemberStart::Rejoin), data, {QString(), QString(), QString()})
+        .shownAs(goalOf(MemberStart::Replica));
+}
 
 // What an interrupted initdb or base backup left is moved aside once, and never while a program uses it. On the member that creates the cluster,
 // only if Patroni reports that there never was a leader, and there is no later WAL, no user table and no unfinished restore. On any other member,
@@ -74,14 +98,10 @@ Command awaitMember(const PlanContext &context, const Host &host, MemberStart st
                          : start == MemberStart::Bootstrap ? QStringLiteral("bootstrap")
                                                            : QStringLiteral("copy");
     const bool copiesSite = start == MemberStart::Bootstrap && hasPeerSite(project);
-    // A replica copies all of the leader's data before it runs; that may take hours.
-    return Command::program(
-               {QStringLiteral("bash"), QStringLiteral("-u"), QStringLiteral("-c"), hostScript("await_member.sh"),
-                QStringLiteral("howdah"), context.paths.patroniUnit(), QString::number(project.patroni.restPort),
-                copiesSite ? QStringLiteral("/standby-leader") : pathOf(start),
-                project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), data, project.cluster,
-                context.platformOf(host).binDir, anew, start == MemberStart::Election ? host.name : QString()})
-        .within(start == MemberStart::Bootstrap && !copiesSite ? 300s : 24h)
+    return awaitMemberCommand(
+               project, copiesSite ? QStringLiteral("/standby-leader") : pathOf(start), data,
+               {context.platformOf(host).binDir, anew, start == MemberStart::Election ? host.name : QString()})
+        .within(start == MemberStart::Bootstrap && !copiesSite ? 300s : noTimeLimit)
         .shownAs(shown(data, start, anew));
 }
 

@@ -28,4 +28,7 @@ enum class MemberStart {
 /// transaction every few seconds.
 [[nodiscard]] Command awaitMember(const PlanContext &context, const Host &host, MemberStart start, bool mayBeginAnew);
 
+/// The same wait for a member that is being reinitialized. It moves nothing aside. Both fail when the copy or the replay stops advancing.
+[[nodiscard]] Command awaitNewReplica(const Project &project, const QString &data);
+
 } // namespace howdah

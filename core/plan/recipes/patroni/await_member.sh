@@ -2,14 +2,16 @@
 # Waits for a member by asking Patroni itself. Gives up as soon as the cause is certain: a unit
 # that keeps failing, or a PostgreSQL that Patroni cannot start; the journal then says why.
 #
-# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
+# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER STALL-SECONDS: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
 # bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
 . core/tools/scripts/data_layout.sh
 . core/tools/scripts/http.sh
 . core/tools/scripts/patroni_python.sh
 . core/tools/scripts/patronictl.sh
+. core/tools/scripts/pgbackrest.sh
+. core/tools/scripts/watch_progress.sh
 http_wrapper='timeout 3' patroni_python_wrapper='timeout 10'
-unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9
+unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9 stall_seconds=${10}
 ask() {
     answer=$(send_http 127.0.0.1 "$port" "$ca" <<<"GET $1 HTTP/1.0"$'\r\n\r')
     answer=${answer//$'\r'/}
@@ -140,24 +142,41 @@ judge_by_journal() {
         begin_anew "the data directory is incomplete" "howdah-error data-incomplete"
     fi
 }
+# The total is the size of the last backup, if there is one.
+tell_copy() {
+    if { read -r replayed <"/run/member_check_$scope/replica-progress"; } 2>/dev/null && [[ $replayed =~ ^howdah-progress[0-9\ ]+replay$ ]]; then
+        echo "$replayed"
+        return
+    fi
+    copied=$(timeout 2 du -smcL --apparent-size "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')
+    [ -n "$first_copied" ] || first_copied=$copied first_seen=$SECONDS
+    if [ "${copied:-0}" -le "${first_copied:-0}" ]; then
+        echo "howdah-waits copy $copied"
+        return
+    fi
+    pgbackrest_wrapper='timeout 5 runuser -u postgres --'
+    [ -n "$total" ] || total=0$(query_pgbackrest "$scope" --output=json info 2>/dev/null | grep -o '},"size":[0-9]*' | sed -n '$s/.*://p')
+    echo "howdah-progress $((copied << 20)) $((10#$total > copied << 20 ? 10#$total : 0)) $(((copied - first_copied << 20) / (SECONDS - first_seen))) copy"
+}
 # As WaitTeller takes it. Not from the journal: a line there may be any client's.
 what_is_awaited() {
     state=''
     if ask /patroni 2>/dev/null && [[ $answer =~ \"state\":\ \"([^\"]*)\" ]]; then state=${BASH_REMATCH[1]}; fi
     case $state in
-        '') echo answer ;;
-        'creating replica') echo "copy $(timeout 2 du -smc "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')" ;;
-        'initializing new cluster') echo initdb ;;
-        starting) echo start ;;
-        running) echo role ;;
-        *) echo "state $state" ;;
+        '') echo howdah-waits answer ;;
+        'creating replica') tell_copy ;;
+        'initializing new cluster') echo howdah-waits initdb ;;
+        starting) echo howdah-waits start ;;
+        running) echo howdah-waits role ;;
+        *) echo "howdah-waits state $state" ;;
     esac
 }
 # COMMAND…, which prints for what. For people; and who is alone ends here, because whoever started this may be gone.
 tell_now_and_then() {
     [ $((SECONDS - spoke)) -ge 10 ] || return 0
+    [ "$spoke" -gt 0 ] || watch_progress "$stall_seconds" $$ "$unit" ''
     spoke=$SECONDS
-    echo "howdah-waits $("$@")" || exit
+    "$@" || exit
 }
 give_up_if_certain() {
     now=$(restarts)
@@ -184,7 +203,7 @@ cut_off="Patroni lost its connection to etcd during bootstrap"
 # The eighth line of PostgreSQL's lock file. Reading it starts no process, and troubles no Patroni.
 server_is_up() { mapfile -t lock <"$data/postmaster.pid" && [[ ${lock[7]:-} == ready* ]]; } 2>/dev/null
 # Once a second, as the host has better things to do meanwhile; but the one question often as soon as the answer may be yes.
-refused=0 failed_starts=0 starting=0 looked=-5 checked=0 led=0 spoke=0 restarted='' began=$(date +%s) before=$(restarts)
+refused=0 failed_starts=0 starting=0 looked=-5 checked=0 led=0 spoke=0 restarted='' first_copied='' total='' began=$(date +%s) before=$(restarts)
 until ask "$path" 2>/dev/null && [[ $answer == *" 200 "* ]]; do
     if [ "$SECONDS" -gt "$checked" ]; then
         checked=$SECONDS
@@ -209,7 +228,7 @@ runs=$SECONDS
 until leads || { [ -n "$member" ] && another_leads; }; do
     [ $((SECONDS - runs)) -lt 180 ] || fail "howdah-error no-leader-elected"
     [ $((SECONDS - runs)) -lt 45 ] || ! grep -qs '"unconfirmed"' "/run/member_check_$scope/state.json" || fail "howdah-error site-unconfirmed"
-    tell_now_and_then echo leader
+    tell_now_and_then echo howdah-waits leader
     sleep 0.3
 done
 # A run that began with this state makes the roles next.

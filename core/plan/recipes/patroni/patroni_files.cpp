@@ -266,11 +266,22 @@ bool archivesToRepository(const PlanContext &context)
     return present == archiveCommand(context.project) || present == pushCommand(context.project);
 }
 
+static int runningVersion(const PlanContext &context)
+{
+    int version = context.project.postgres.version;
+    for (const HostFacts &facts : context.facts) {
+        for (const ControlData &control : facts.control)
+            version = version > 0 ? version : control.majorVersion;
+    }
+    return context.leader != nullptr && version == 0 ? context.platformOf(*context.leader).postgresVersion : version;
+}
+
 QMap<QString, QString> wantedParameters(const PlanContext &context)
 {
     const Project &project = context.project;
     const bool backups = project.backup.type != RepositoryType::None;
-    QMap<QString, QString> parameters = tunedParameters(smallestMember(context), project.postgres);
+    QMap<QString, QString> parameters =
+        tunedParameters(smallestMember(context), project.postgres, {runningVersion(context), project.packages.source});
     if (backups && !parameters.contains(QStringLiteral("archive_timeout")))
         parameters.insert(QStringLiteral("archive_timeout"), QStringLiteral("60s"));
     if (!project.postgres.tempParent.isEmpty() && !parameters.contains(QStringLiteral("temp_tablespaces")))
@@ -347,8 +358,10 @@ QString restoreReplicaCommand(const QString &cluster, const QString &data)
     return QStringLiteral(
                "sh -c 'cut() { kill -KILL $! -$!; wait; exit 1; }; trap cut TERM; "
                "setsid %3 restore %2 "
-               "/usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore & wait $! && rm -rf %2.copying'")
-        .arg(cluster, data, QLatin1String(replicaLayoutPath));
+               "/usr/bin/pgbackrest --stanza=%1 --delta --type=standby restore & wait $! && rm -rf %2.copying && "
+               "exec %4 %5'")
+        .arg(cluster, data, QLatin1String(replicaLayoutPath), MemberCheckNames::catchUpProgram,
+             MemberCheckNames{cluster}.settingsFile());
 }
 
 Map patroniConfig(const PlanContext &context, const Host &host)

@@ -311,7 +311,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         step.startsFirstLeader();
     StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Write the Patroni configuration"));
     StepBuilder &files = runs ? step : before;
-    files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time")});
+    files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time"), stepId(host, "huge-pages")});
     files.needs(
         {stepId(host, "layout"), stepId(host, "ldap"), stepId(host, "server-files"), stepId(host, "site-files")});
     files.needs(repositoryChangeSteps(context));

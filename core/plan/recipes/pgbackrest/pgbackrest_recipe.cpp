@@ -8,6 +8,8 @@
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
 #include "core/plan/site/site_recipe.h"
+#include "core/project/availability/member_check_names.h"
+#include "core/project/backup_options.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
@@ -69,11 +71,17 @@ QByteArray configText(const PlanContext &context, const Host &host)
     QByteArray repositories;
     for (const Repository &repository : repositoriesOf(project))
         repositories += writableRepositoryConfig(repository, context.inputs.secrets, usesBlockIncremental(context));
+    QMap<QString, QString> options = backupOptionLines(project);
+    repositories += options.take(QStringLiteral("global")).toUtf8();
+    const int cores = context.factsOf(host).cores;
     TemplateValues values;
     values.flags = {{QStringLiteral("second"), project.backup.second.type != RepositoryType::None}};
     values.text = {
         {QStringLiteral("repositories"), QString::fromUtf8(repositories.chopped(1))},
-        {QStringLiteral("process_max"), QString::number(std::clamp(context.factsOf(host).cores / 2, 1, 8))},
+        {QStringLiteral("process_max"), QString::number(std::clamp(cores / 2, 1, 8))},
+        {QStringLiteral("backup_processes"),
+         QString::number(std::max(std::clamp(cores / 2, 1, 8), std::min(cores / 4, 32)))},
+        {QStringLiteral("restore_processes"), QString::number(std::clamp(cores, 4, 64))},
         {QStringLiteral("download_processes"), QString::number(walDownloadProcesses(context.factsOf(host)))},
         {QStringLiteral("log_path"), context.backupLogDirectory(host)},
         {QStringLiteral("lock_path"), context.paths.backupLogs(context.dataParent(host))},
@@ -82,7 +90,10 @@ QByteArray configText(const PlanContext &context, const Host &host)
         {QStringLiteral("pg_path"), context.dataDirectory(host)},
         {QStringLiteral("pg_port"), QString::number(project.postgres.port)},
     };
-    return renderTemplate(QStringLiteral("pgbackrest.conf"), values);
+    QString own = options.take(project.cluster); // the stanza's section is the template's last
+    for (auto section = options.cbegin(); section != options.cend(); ++section)
+        own += QStringLiteral("\n[%1]\n%2").arg(section.key(), section.value());
+    return renderTemplate(QStringLiteral("pgbackrest.conf"), values) + own.toUtf8();
 }
 
 /// With a stanza, omits the entries from before it was created.
@@ -178,7 +189,9 @@ Command firstBackup(const PlanContext &context, const Host &leader, const Reposi
     QStringList words{QStringLiteral("--type=full"), QStringLiteral("backup")};
     if (repository.number != 1)
         words.prepend(QStringLiteral("--repo=%1").arg(repository.number));
-    Command backup = pgbackrestCall(context.project.cluster, context.project.postgres.port, words);
+    Command backup =
+        pgbackrestCall(context.project.cluster, context.project.postgres.port, words,
+                       {MemberCheckNames::backupProgram, MemberCheckNames{context.project.cluster}.settingsFile()});
     if (repository.type == RepositoryType::Posix)
         return backup;
     return backup.startedBy(hostScript("limit_backup_retries.sh"), {context.dataDirectory(leader)});
@@ -194,7 +207,7 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
     const QString title = isSecond ? PlanText::tr("Take the first full backup to the second repository")
                                    : PlanText::tr("Take the first full backup");
     StepBuilder step(stepId(leader, name), context.factsOf(leader), title);
-    step.needs({stepId(leader, "stanza"), stepId(leader, "databases")});
+    step.needs({stepId(leader, "stanza"), stepId(leader, "databases"), stepId(leader, "member-check")});
     if (isSecond) {
         step.needs(stepId(leader, "first-backup"));
         // A member that was promoted without the repository in its configuration would leave a gap after this backup.
@@ -203,7 +216,7 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
     }
     step.add(Act{title,
                  [isThere](const HostFacts &) { return isThere; },
-                 {firstBackup(context, leader, repository).detached(QLatin1String(name)).within(24h)},
+                 {firstBackup(context, leader, repository).detached(QLatin1String(name)).within(noTimeLimit)},
                  {},
                  {}});
     step.diagnoseWith(diagnoseBackup(context, leader, context.project.cluster));
@@ -213,13 +226,12 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
 void addSchedule(const PlanContext &context, const Host &host, const Repository &repository, StepBuilder &step)
 {
     const QString &cluster = context.project.cluster;
-    const bool hasSecond = context.project.backup.second.type != RepositoryType::None;
     TemplateValues values;
-    values.flags = {{QStringLiteral("second"), repository.number == 2}, {QStringLiteral("single"), !hasSecond}};
+    values.flags = {{QStringLiteral("second"), repository.number == 2}};
     values.text = {{QStringLiteral("cluster"), cluster},
                    {QStringLiteral("unit"), repository.unitPrefix(cluster)},
                    {QStringLiteral("repository"), QString::number(repository.number)},
-                   {QStringLiteral("lock"), hasSecond ? context.paths.backupLogs(context.dataParent(host)) : QString()},
+                   {QStringLiteral("lock"), context.paths.backupLogs(context.dataParent(host))},
                    {QStringLiteral("data_parent"), context.dataParent(host)},
                    {QStringLiteral("bin_dir"), context.platformOf(host).binDir},
                    {QStringLiteral("pg_port"), QString::number(context.project.postgres.port)}};
@@ -236,8 +248,7 @@ void addSchedule(const PlanContext &context, const Host &host, const Repository 
                      Secret(renderTemplate(QStringLiteral("pgbackrest_CLUSTER@.service"), values))});
     QStringList timers;
     QStringList without;
-    for (const auto &[type, schedule] : {std::pair{QStringLiteral("full"), repository.fullSchedule},
-                                         std::pair{QStringLiteral("diff"), repository.differentialSchedule}}) {
+    for (const auto &[type, schedule] : repository.schedules()) {
         const QString timer = repository.timer(cluster, type);
         if (schedule.isEmpty()) {
             without << timer;
@@ -272,7 +283,7 @@ void planRepositoryRemoval(const PlanContext &context, const Host &host, PlanBui
     const Repository second = repositoryOf(project, 2);
     QStringList unused;
     if (second.type == RepositoryType::None) {
-        for (const QString &type : {QStringLiteral("full"), QStringLiteral("diff")}) {
+        for (const auto &[type, schedule] : second.schedules()) {
             const QString timer = second.timer(project.cluster, type);
             step.add(StoppedService{timer, PlanText::tr("the project has no second repository")});
             unused << ClusterPaths::unitFile(timer);
@@ -296,7 +307,7 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
     StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Schedule backups"));
     // A timer of a member that does not lead, or does not run yet, backs up nothing: the unit's ExecCondition sees to it. So replicas
     // have theirs while they wait for the leader, and the leader when there is a stanza.
-    step.needs({stepId(host, "packages"), stepId(host, "patroni-files")});
+    step.needs({stepId(host, "packages"), stepId(host, "patroni-files"), stepId(host, "member-check")});
     step.needs(repositoryChangeSteps(context));
     if (&host == context.leader)
         step.needs(stepId(host, "stanza"));
@@ -309,9 +320,8 @@ void planSchedule(const PlanContext &context, const Host &host, PlanBuilder &pla
 void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     StepBuilder step(stepId(host, "backup-schedule"), context.factsOf(host), PlanText::tr("Disable scheduled backups"));
-    for (const char *type : {"full", "diff", "repo2_full", "repo2_diff"})
-        step.add(StoppedService{context.paths.backupTimer(QLatin1String(type)),
-                                PlanText::tr("backups are disabled in the project")});
+    for (const QString &timer : backupTimers(context.project))
+        step.add(StoppedService{timer, PlanText::tr("backups are disabled in the project")});
     plan.add(std::move(step));
 }
 

@@ -17,17 +17,6 @@ QString pgbackrestPackage(const PlanContext &context, const Host &member)
     return context.platformOf(member).packagesOf(Component::PgBackRest).value(0);
 }
 
-/// Installed, or else the one that will be; null if unknown.
-QVersionNumber pgbackrestVersion(const PlanContext &context, const Host &member)
-{
-    const HostFacts &facts = context.factsOf(member);
-    const QString package = pgbackrestPackage(context, member);
-    // The candidate says nothing about a source that the deployment has yet to add.
-    const bool knowsSource =
-        context.platformOf(member).source == PackageSource::Distribution && context.project.packages.folder.isEmpty();
-    return upstreamVersion(facts.installed.value(package, knowsSource ? facts.candidates.value(package) : QString()));
-}
-
 std::optional<Error> unsupportedBy(const QVersionNumber &version, const QString &member, const Repository &repository)
 {
     if (repository.type == RepositoryType::S3 && repository.s3.bucket.contains(QLatin1Char('.'))
@@ -58,6 +47,16 @@ bool isBlockIncrementalConfigured(const PlanContext &context)
 }
 
 } // namespace
+
+QVersionNumber pgbackrestVersion(const PlanContext &context, const Host &member)
+{
+    const HostFacts &facts = context.factsOf(member);
+    const QString package = pgbackrestPackage(context, member);
+    // The candidate says nothing about a source that the deployment has yet to add.
+    const bool knowsSource =
+        context.platformOf(member).source == PackageSource::Distribution && context.project.packages.folder.isEmpty();
+    return upstreamVersion(facts.installed.value(package, knowsSource ? facts.candidates.value(package) : QString()));
+}
 
 void refuseUnsupportedBucket(const PlanContext &context, PlanBuilder &plan)
 {

@@ -39,7 +39,7 @@ Command applyAccess(const Project &project, const AccessState &state, const QJso
     return accessProgram(project, "apply")
         .withInput(accessJson(state, false) + '\n')
         .withSecretInput(Secret(QJsonDocument(verifiers).toJson(QJsonDocument::Compact)))
-        .within(1h)
+        .whileAdvancing()
         .shownAs(PlanText::tr("create and alter roles, and grant and revoke their privileges"));
 }
 

@@ -38,6 +38,8 @@ class Settings(NamedTuple):
     state_directory: str
     peer: Optional[PeerSettings] = None
     wal: str = ""  # the WAL directory that the project declares
+    stall_seconds: int = 1800
+    backup_replicas: Dict[str, Dict[str, str]] = {}  # pgBackRest's pg2-* options for each other member
 
     def tls(self) -> Tls:
         return Tls(self.tls_files[0], self.tls_files[1], self.tls_files[2]) if self.tls_files else Tls()

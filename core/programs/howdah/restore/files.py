@@ -6,15 +6,16 @@ import shutil
 import signal
 import subprocess
 import sys
-import time
 from typing import Any, Dict, List
 
 from howdah.process import Stop, output_of, run, write_synced
+from howdah.progress import Meter
 from howdah.restore.archive import Backup, Damaged, pgbackrest
 from howdah.restore.order import RESTORE
 from howdah.restore.seed import seed_copy
 from howdah.server.layout import clear_directory, create_copy_directory, has_live_data, link_part, manifest_links, prepare_parts, refuse_shared_parts
 from howdah.server.member import MEMBER, program
+from howdah.server.resources import processes
 from howdah.server.settings import ISOLATION
 from howdah.server.space import SpaceWatch
 
@@ -30,28 +31,20 @@ def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
     raise Damaged()
 
 
-def progress_line(total: int, percent: float, seconds: float) -> str:
-    """The rate is 0 while it is unknown: pgBackRest reports a file only when it is complete, so the first small files say little."""
-    done = total * percent / 100
-    is_known = seconds >= 1 and percent >= 5 or seconds >= 60 and percent >= 0.5
-    return "howdah-progress %d %d %d" % (done, total, done / seconds if is_known else 0)
-
-
 def run_watched(argv: List[str], directories: List[str], total: int = 0, **options: Any) -> int:
     """Runs a program that writes to the directories, and returns its exit code.
 
-    pgBackRest's line for each file becomes "howdah-progress DONE TOTAL RATE", in bytes and bytes per second.
+    pgBackRest's line for each file becomes a report of the progress.
     """
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True,
                                **options)
     watch = SpaceWatch(directories, lambda: os.killpg(process.pid, signal.SIGKILL))
-    began, reported = time.monotonic(), 0.0
+    meter = Meter()
     try:
         for line in process.stdout or []:
             share = re.search(r" DETAIL: restore .*, ([\d.]+)%\)", line)
-            if share and time.monotonic() - reported >= 2:
-                reported = time.monotonic()
-                print(progress_line(total, float(share.group(1)), reported - began))
+            if share:
+                meter.update(total, float(share.group(1)))
             elif " DETAIL: " not in line:
                 print(line, end="")
     except BaseException:
@@ -87,7 +80,8 @@ def restore_files(backup: Backup, target: List[str]) -> bytes:
     maps = ["--link-map=pg_wal=" + part if link == "pg_wal" else "--tablespace-map=%s=%s" % (os.path.basename(link), part)
             for link, part in parts.items() if link in backed_up]
     argv = ["pgbackrest", "--stanza=" + RESTORE.stanza, "--pg1-path=" + MEMBER.copy, "--delta", "--set=" + backup["label"], *maps,
-            "--log-level-console=detail", *target, *([] if "--type=immediate" in target else ["--target-timeline=current"]),
+            "--process-max=%d" % (RESTORE.processes or processes()), "--log-level-console=detail", *target,
+            *([] if "--type=immediate" in target else ["--target-timeline=current"]),
             *(["--target-action=promote"] if target else []), "restore"]
     status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0))
     if status == MISSING_FILE:  # before pgBackRest 2.59, an SFTP socket error has this code too

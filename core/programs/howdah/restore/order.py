@@ -19,6 +19,7 @@ class RestoreOrder(Order):
     target: int  # a time, in milliseconds since the epoch; 0 for the other kinds
     target_exclusive: bool = False
     seed: bool = False  # start from reflinks to the member's files
+    processes: int = 0  # of pgBackRest, if the project sets them
     accepted: str = ""  # the text of the incomplete file, if the DBA has accepted that loss
     incomplete_file: str
     damaged_file: str = ""

@@ -12,9 +12,11 @@ from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
 from howdah.restore.live_state import apply_logins, live_state
 from howdah.restore.order import RESTORE
+from howdah.restore.replay_meter import ReplayMeter
 from howdah.restore.search import find_target
 from howdah.server.member import MEMBER, psql
 from howdah.server.private import Server, unusable_databases
+from howdah.server.resources import shared_buffers
 from howdah.wal import parse_lsn, timeline_of
 
 
@@ -55,10 +57,12 @@ class Restore:
         reserved = ["%s/pg_wal/%08X.history" % (MEMBER.copy, number) for number in range(self.timeline + 1, RESTORE.used_timeline + 1)]
         for path in reserved:
             write_synced(path, b"")
+        meter = ReplayMeter(archive, self.timeline, backup)
         server = Server(self.scratch, archive_command="", restore_command=fetch_command(self.scratch),
+                        shared_buffers=shared_buffers(backup["info"]["size"] + meter.total),
                         recovery_target_timeline="current" if is_own else str(self.timeline))
         try:
-            is_open = server.opens()
+            is_open = server.opens(meter.take)
             if is_open:
                 self.inspect(server)
         finally:

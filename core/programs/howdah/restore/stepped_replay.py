@@ -16,6 +16,7 @@ from howdah.process import Stop, output_of, run, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, fetch_command
 from howdah.server.member import MEMBER, program, psql
 from howdah.server.private import Server
+from howdah.server.resources import shared_buffers
 from howdah.wal import parse_lsn, timeline_of
 
 MOST_REQUESTS = 100  # for one segment within a step; the server asks again and again at a record that it cannot read
@@ -29,7 +30,7 @@ class SteppedReplay:
         """The copy has the files of the backup."""
         self.archive, self.timeline = archive, timeline
         self.is_own = timeline_of(backup["archive"]["start"]) == timeline  # its history file may predate the archive
-        self.socket = archive.scratch
+        self.socket, self.buffers = archive.scratch, shared_buffers(backup["info"]["size"])
         self.server: Optional[Server] = None
         self.segment, self.content, self.replayed = "", b"", 0
         write_synced(MEMBER.copy + "/standby.signal", b"")
@@ -42,7 +43,7 @@ class SteppedReplay:
         gate = 'case %f in *.history) ;; *) echo %f >>{0}/requests; [ "$(echo %f | cut -c 9-)" \\< "$(cat {0}/gate)" ] || exit 1 ;; esac; '
         return Server(self.socket, hot_standby="on", archive_command="", restore_command=gate.format(shlex.quote(self.socket)) + fetch_command(),
                       recovery_target_timeline="current" if self.is_own else str(self.timeline), recovery_min_apply_delay="0", primary_conninfo="",
-                      primary_slot_name="", wal_retrieve_retry_interval="50ms", wal_keep_size="0", **settings)
+                      primary_slot_name="", wal_retrieve_retry_interval="50ms", wal_keep_size="0", shared_buffers=self.buffers, **settings)
 
     def supply(self, end: int) -> None:
         segment = self.archive.segment(self.timeline, (end - 1) // self.archive.size)

@@ -11,19 +11,33 @@ import time
 from typing import IO, Optional
 
 from howdah.process import Stop, run
+from howdah.progress import Activity
 from howdah.restore.order import RESTORE, select_repository
 from howdah.restore_test.checks import TestFailure, has_space_for, newest_backup, phase, restore_and_check, verify_repository
 from howdah.restore_test.election import Election
 from howdah.restore_test.order import TEST
 from howdah.restore_test.record import Run, end_run, lock_state, new_run, note_interruption, save_run, start_run, unfinished_run
-from howdah.server.layout import copy_directories, has_live_data, links_of, remove_own_directory
+from howdah.server.layout import clear_directory, copy_directories, has_live_data, links_of, remove_own_directory
 from howdah.server.member import MEMBER
+from howdah.server.sandbox import as_root
 
 ORDERS = [RESTORE, TEST]
 LEADER, NO_SPACE, NO_ACCESS = 1, 2, 4  # summed up to the rank of a member; the lowest runs a scheduled test
 
 
+def create_own_directory() -> None:
+    """The project names its parent, which may be the mount point of a disk and belong to root."""
+    directory = os.path.dirname(MEMBER.copy)
+    if not os.path.isdir(os.path.dirname(directory)):
+        raise TestFailure("directory", os.path.dirname(directory))
+    with as_root():
+        os.makedirs(directory, 0o700, exist_ok=True)
+        os.chown(directory, os.getuid(), os.getgid(), follow_symlinks=False)
+
+
 def remove_test_data() -> None:
+    if MEMBER.own_disk and os.path.isdir(os.path.dirname(MEMBER.copy)):
+        clear_directory(os.path.dirname(MEMBER.copy))
     for directory in [part + MEMBER.suffix for part in links_of(MEMBER.data).values()] + copy_directories()[::-1]:
         remove_own_directory(directory)
 
@@ -41,13 +55,16 @@ def is_replica() -> bool:
 
 
 def give_way(ended: threading.Event, marker: IO[str]) -> None:
-    """Exits when the host has more important work. systemd then stops the remaining processes and runs the cleanup."""
-    was_replica = is_replica()
+    """Exits when the host has more important work, or the test no longer advances. systemd then stops the remaining processes and runs the cleanup."""
+    was_replica, activity = is_replica(), Activity(TEST.stall_seconds, root=os.getpid())
     while not ended.wait(1):
+        if activity.is_stalled():
+            note_interruption(marker, result="failed", reason="stalled", detail=activity.error().split(" ", 3)[3], finished=round(time.time()))
+            os._exit(1)
         units = run(["systemctl", "list-units", "--plain", "--no-legend", "--state=running", "howdah-*.service"]).stdout.split()
         reason = units[0] + " is running" if units else "the member was promoted or reinitialized" if was_replica and not is_replica() else ""
         if reason and not ended.is_set():
-            note_interruption(marker, reason)
+            note_interruption(marker, detail=reason)
             os._exit(1)
 
 
@@ -56,6 +73,8 @@ def attempt(result: Run, may_restore: bool, may_verify: bool) -> None:
         # pgBackRest would otherwise take the member's locks, clear its spool directory and write to its logs.
         os.environ.update(PGBACKREST_LOCK_PATH=scratch, PGBACKREST_SPOOL_PATH=scratch, PGBACKREST_LOG_PATH=scratch)
         backup = newest_backup()
+        if MEMBER.own_disk:
+            create_own_directory()
         try:
             if may_restore and has_space_for(backup):
                 restore_and_check(scratch, result)
@@ -65,9 +84,9 @@ def attempt(result: Run, may_restore: bool, may_verify: bool) -> None:
             if stop.args[0] != "restore-space":
                 raise
         remove_test_data()
-        result.update(backup="", checks=[], recovered_to=0)
+        result.update(backup="", checks=[], omitted=[], recovered_to=0)
         if may_verify:
-            verify_repository(result)
+            verify_repository(backup, result)
         result.update(result="skipped", reason="no-space")
 
 

@@ -14,6 +14,8 @@ class RestoreTestOrder(Order):
     shared_schedule: str  # "" = this member runs the test without an election
     sql: str
     database: str
+    time_limit: int  # in seconds, for the test of one repository
+    stall_seconds: int
 
 
 TEST = RestoreTestOrder()

@@ -13,6 +13,7 @@ from howdah.restore_test.order import TEST
 from howdah.server.sandbox import as_root
 
 VERIFIABLE = ("no-backup", "backup-damaged", "repository-damaged", "repository-unreadable")  # pgbackrest verify can clear these failures
+REPRESENTATIVE_WAL = 256 << 20
 
 Run = Dict[str, Any]
 
@@ -25,7 +26,7 @@ def running_file() -> str:
 def new_run() -> Run:
     """What is recorded if the test never finishes. It is dated at its start, so it does not hide the result of a member that took over."""
     return dict(repository=RESTORE.repository, host=TEST.host, result="skipped", reason="interrupted", detail="", finished=round(time.time()),
-                seconds=0, backup="", recovered_to=0, checks=[])
+                seconds=0, backup="", recovered_to=0, checks=[], omitted=[])
 
 
 @contextlib.contextmanager
@@ -51,11 +52,34 @@ def read_state(path: str) -> Dict[str, Any]:
         return {}
 
 
+def record_file(repository: int) -> str:
+    return "%s/repo%d.json" % (TEST.state, repository)
+
+
+def read_record(repository: int) -> Dict[str, Any]:
+    """Without the results of a repository that was elsewhere."""
+    location, earlier = TEST.locations[str(repository)], read_state(record_file(repository))
+    return dict(earlier if earlier.get("location") == location else {}, version=1, repository=repository, location=location)
+
+
+def with_earlier_replay(rates: Dict[str, float]) -> Dict[str, float]:
+    """A test soon after a backup has too little WAL to measure."""
+    with contextlib.suppress(KeyError, TypeError):
+        earlier = read_record(RESTORE.repository)["last_passed"]["rates"]
+        if rates["wal_bytes"] < min(REPRESENTATIVE_WAL, earlier["wal_bytes"]):
+            return dict(rates, wal_bytes=earlier["wal_bytes"], wal_seconds=earlier["wal_seconds"])
+    return rates
+
+
+def leaves_standing(result: Run, reason: Any) -> bool:
+    """Whether the test has not checked again what had failed."""
+    if result["result"] == "skipped":
+        return result["reason"] != "no-space" or reason not in VERIFIABLE
+    return result["result"] == "passed" and reason in result.get("omitted", [])
+
+
 def save_run(result: Run) -> None:
-    path = "%s/repo%d.json" % (TEST.state, result["repository"])
-    location = TEST.locations[str(result["repository"])]
-    earlier = read_state(path)
-    record = dict(earlier if earlier.get("location") == location else {}, version=1, repository=result["repository"], location=location)
+    path, record = record_file(result["repository"]), read_record(result["repository"])
     last = record.get("last")
     if isinstance(last, dict) and isinstance(last.get("finished"), int) and result["finished"] < last["finished"] <= time.time():
         return  # another member's result, which a later test on this host has superseded
@@ -63,8 +87,8 @@ def save_run(result: Run) -> None:
     failure = record.pop("last_failed", None)
     if result["result"] != "skipped":
         record["last_" + result["result"]] = record["last"]
-    elif isinstance(failure, dict) and (result["reason"] != "no-space" or failure.get("reason") not in VERIFIABLE):
-        record["last_failed"] = failure  # it still stands
+    if isinstance(failure, dict) and leaves_standing(result, failure.get("reason")):
+        record["last_failed"] = failure
     with as_root():
         write_synced(path + ".new", json.dumps(record, sort_keys=True).encode() + b"\n")
         os.rename(path + ".new", path)
@@ -76,10 +100,10 @@ def start_run(result: Run) -> IO[str]:
         return open(running_file(), "r+")
 
 
-def note_interruption(marker: IO[str], reason: str) -> None:
+def note_interruption(marker: IO[str], **outcome: Any) -> None:
     """Uses the open file, because only the main thread may change the user ID."""
-    print("stopping the test: " + reason)
-    marker.write(json.dumps(dict(json.loads(marker.read()), detail=reason)) + "\n")
+    print("stopping the test: " + outcome["detail"])
+    marker.write(json.dumps(dict(json.loads(marker.read()), **outcome)) + "\n")
     marker.flush()
 
 

@@ -138,6 +138,8 @@ def manifest_links(manifest: str) -> Dict[str, Dict[str, str]]:
 
 def part_locations(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
     """Where each part of the restored data belongs on this host. A member keeps the paths that it has."""
+    if MEMBER.own_disk:
+        return {link: os.path.dirname(MEMBER.copy) + "/tablespace_" + os.path.basename(link) for link in backed_up if link != "pg_wal"}
     known = {link: unsuffixed(part) for link, part in links_of(MEMBER.copy).items()}
     known.update(links_of(MEMBER.data))
     locations = {link: known.get(link) or MEMBER.tablespaces.get(target["tablespace-name"]) or target["path"].rstrip("/")

@@ -16,6 +16,7 @@ class MemberOrder(Order):
     live_socket: str = ""  # the socket directory of the running member
     patroni_config: str = ""  # "" = there is no member, and the program keeps its user
     only_copy: bool = True  # the copy will not replace the member's data
+    own_disk: bool = False  # the copy's tablespaces and WAL are next to it, wherever the member has its own
     # For a host without a data directory; by default, as in the backup.
     wal: str = ""
     tablespaces: Dict[str, str] = {}  # the location of each, by name

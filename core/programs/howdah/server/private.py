@@ -8,7 +8,7 @@ import subprocess
 import threading
 import time
 from contextlib import suppress
-from typing import Any, Dict, List, Optional
+from typing import Any, Callable, Dict, List, Optional
 
 from howdah.process import output_of, run, values_of
 from howdah.server.layout import copy_directories, refuse_shared_parts, remove_unlinked_parts
@@ -49,6 +49,7 @@ class Server:
     def __init__(self, scratch: str, *options: str, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
+        self.segment = ""  # the last one from the archive
         settings = dict(private_server_settings(scratch, major_version(MEMBER.copy)), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on",
                         **added_libraries(), **settings)
         self.argv = [program("postgres"), "-D", MEMBER.copy, "-p", str(MEMBER.port), *options] + ["--%s=%s" % pair for pair in settings.items()]
@@ -74,12 +75,16 @@ class Server:
             if re.search("the database system is (starting up|not .*accepting)|Hot standby mode is disabled|waiting for WAL to", line):  # repeated
                 continue
             print(line, end="")
+            restored = re.search(r'restored log file "([0-9A-F]{24})"', line)
+            if restored:
+                self.segment = restored.group(1)
             if "restored log file" not in line:
                 self.lines.append(line)
 
-    def opens(self) -> bool:
-        """Waits for the end of recovery. The unit's time limit bounds the wait."""
+    def opens(self, follow: Callable[[str], None] = lambda segment: None) -> bool:
+        """Waits for the end of recovery. The unit is stopped if the replay no longer advances."""
         while self.process.poll() is None or self.restarts():
+            follow(self.segment)
             if run([program("pg_isready"), "-h", self.socket, "-p", str(MEMBER.port), "-U", "postgres"]).returncode == 0:
                 return True
             if self.redirects:
@@ -98,7 +103,7 @@ class Server:
 
     def stop(self) -> None:
         if self.process.poll() is None and not self.watch.full:
-            output_of(run([program("pg_ctl"), "-D", MEMBER.copy, "-m", "fast", "-w", "-t", "3600", "stop"]))
+            self.process.send_signal(signal.SIGINT)  # pg_ctl would give up on a long checkpoint
         self.process.wait()
         end_prefetch(self.socket)
         self.reader.join()

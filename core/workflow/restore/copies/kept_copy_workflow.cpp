@@ -156,7 +156,7 @@ Outcome KeptCopyWorkflow::verify(const Prepared &prepared, const RunReport &repo
 Command removeKeptCopy(const QString &data, const QString &suffix)
 {
     return Command::script(hostScript("remove_copy.sh"), {data, suffix})
-        .within(std::chrono::hours(2))
+        .whileAdvancing()
         .shownAs(WorkflowText::tr("remove %1 with its tablespaces and WAL").arg(data + suffix));
 }
 

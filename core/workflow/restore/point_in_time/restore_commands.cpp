@@ -144,19 +144,15 @@ QString endRecoveryUnit()
 
 Command fullBackup(const Project &project)
 {
-    if (project.backup.second.type != RepositoryType::None)
-        return Command::script(hostScript("back_up_new_timeline.sh"),
-                               {project.cluster, QString::number(project.postgres.port), damagedBackupFile(project),
-                                QStringLiteral("full")})
-            .as(QStringLiteral("postgres"))
-            .detached(QStringLiteral("restore-backup"))
-            .within(48h)
-            .shownAs(QStringLiteral("pgbackrest --stanza=%1 --repo={1,2} --type=full --no-expire-auto backup")
-                         .arg(project.cluster));
-    return pgbackrestCall(project.cluster, project.postgres.port,
-                          {QStringLiteral("--type=full"), QStringLiteral("--no-expire-auto"), QStringLiteral("backup")})
+    return Command::script(hostScript("back_up_new_timeline.sh"),
+                           {project.cluster, QString::number(project.postgres.port), damagedBackupFile(project),
+                            QStringLiteral("full")})
+        .as(QStringLiteral("postgres"))
         .detached(QStringLiteral("restore-backup"))
-        .within(48h);
+        .whileAdvancing()
+        .shownAs(QStringLiteral("pgbackrest --stanza=%1 %2--type=full --no-expire-auto backup")
+                     .arg(project.cluster,
+                          QLatin1String(project.backup.second.type == RepositoryType::None ? "" : "--repo={1,2} ")));
 }
 
 Command backUpNewTimeline(const Project &project)
@@ -165,7 +161,7 @@ Command backUpNewTimeline(const Project &project)
                            {project.cluster, QString::number(project.postgres.port), damagedBackupFile(project)})
         .as(QStringLiteral("postgres"))
         .detached(QStringLiteral("restore-backup"))
-        .within(48h)
+        .whileAdvancing()
         .shownAs(
             QStringLiteral("pgbackrest --stanza=%1 --type=diff --delta --no-expire-auto backup").arg(project.cluster));
 }
@@ -175,7 +171,7 @@ Command checkpoint(const Project &project)
     return Command::script(hostScript("checkpoint.sh"),
                            {QString::number(project.postgres.port), project.packages.repository.binDir})
         .as(QStringLiteral("postgres"))
-        .within(1h)
+        .whileAdvancing()
         .shownAs(QStringLiteral("CHECKPOINT"));
 }
 
@@ -192,7 +188,7 @@ Command rewindMember(const Project &project, const QString &data, const QString 
     return Command::script(hostScript("rewind_member.sh"),
                            QStringList{data, kept, copy} + hostProgramArguments("restore.rewind", order))
         .detached(QLatin1String(rewindName))
-        .within(48h)
+        .whileAdvancing()
         .shownAs(QStringLiteral("%1 %2 %3 && pg_rewind --target-pgdata=%3 --restore-target-wal && mv %3 %4")
                      .arg(inPlace ? QStringLiteral("mv") : QStringLiteral("cp -a --reflink=auto"), kept, copy, data));
 }
@@ -201,7 +197,7 @@ Command discardWorkingCopy(const QString &data)
 {
     return Command::script(hostScript("discard_working_copy.sh"),
                            {data, serviceOf(restoreCopyName), serviceOf(rewindName)})
-        .within(1h)
+        .whileAdvancing()
         .shownAs(RecoveryText::tr("remove %1 with its tablespaces and WAL").arg(workingCopy(data)));
 }
 

@@ -1,11 +1,11 @@
 #include "core/workflow/restore/point_in_time/restore_picture.h"
 
 #include "core/base/amount.h"
-#include "core/cluster/operation/copy_estimate.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/plan/context.h"
 #include "core/workflow/restore/point_in_time/restore_space.h"
 #include "core/workflow/restore/point_in_time/restore_steps.h"
@@ -177,9 +177,14 @@ QStringList Restoring::found() const
 void Restoring::addEffects(OperationForecast &forecast) const
 {
     const QString &on = order_.on;
-    const QString amount = cost_.method == RestoreMethod::FullCopy
-                               ? copyEstimate(status_).text
-                               : Words::tr("It starts from that member’s files and downloads only what differs.");
+    const std::optional<RestoreEstimate> estimate =
+        order_.earlier.isSet() ? std::nullopt : restoreEstimate(status_, std::max(order_.repository, 1));
+    const QString amount =
+        cost_.method == RestoreMethod::FullCopy
+            ? restoreEstimateText(estimate)
+            : Words::tr("It starts from that member’s files and downloads only what differs. Without "
+                        "those files: %1")
+                  .arg(restoreEstimateText(estimate));
     QStringList &lines = forecast.effects;
     lines << Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2").arg(on, amount);
     if (order_.onlyCopy) {

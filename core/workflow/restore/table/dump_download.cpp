@@ -1,5 +1,7 @@
 #include "core/workflow/restore/table/dump_download.h"
 
+#include "core/project/project.h"
+#include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QCryptographicHash>
@@ -55,7 +57,10 @@ Result<> downloadDump(Transport &transport, const QString &remote, const QByteAr
         }
     };
     const Result<CommandOutput> output = transport.run(
-        Command::program({QStringLiteral("cat"), remote}).as(QStringLiteral("postgres")).within(std::chrono::hours(48)),
+        Command::program({QStringLiteral("cat"), remote})
+            .as(QStringLiteral("postgres"))
+            .within(noTimeLimit)
+            .startedBy(hostScript("run_while_advancing.sh"), {QString::number(AlertLimits().stallSeconds), QString()}),
         transfer.get_token(), sink);
     if (!writeError.isEmpty())
         return fail(unwritableDump(ErrorKind::Io, local, writeError));

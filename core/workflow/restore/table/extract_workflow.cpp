@@ -174,7 +174,7 @@ Plan ExtractWorkflow::plan(const Snapshot &snapshot) const
                         : WorkflowText::tr("Load %1 as %2").arg(order_.subject(), order_.destination()),
         command(snapshot, order_.isDump() ? "dump" : "load", copy)
             .detached(QStringLiteral("restore-extract"))
-            .within(std::chrono::hours(24 * 7))
+            .whileAdvancing()
             .shownAs(order_.isDump() ? QStringLiteral("pg_dump >") + dumpOnHost(copy)
                                      : QStringLiteral("pg_dump | pg_restore")));
     add("remove-copy", WorkflowText::tr("Remove the temporary copy"), removeKeptCopy(data, copy.mid(data.size())))

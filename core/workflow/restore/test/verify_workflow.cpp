@@ -118,8 +118,8 @@ Result<MemberStatus> VerifyWorkflow::chooseMember(const Snapshot &snapshot) cons
                                 .arg(wanted.isEmpty() ? WorkflowText::tr("any reachable member") : wanted),
                             WorkflowText::tr("Check the members with howdahctl status.")));
     const auto rank = [&](const MemberStatus &member) {
-        return std::tuple(mayHoldTestRestore(member, status), member.name != status.leader,
-                          member.freeBesideData.value_or(0));
+        return std::tuple(!project.backup.test.directory.isEmpty() || mayHoldTestRestore(member, status),
+                          member.name != status.leader, member.freeBesideData.value_or(0));
     };
     return *std::max_element(members.begin(), members.end(),
                              [&](const MemberStatus &a, const MemberStatus &b) { return rank(a) < rank(b); });
@@ -153,7 +153,7 @@ Plan VerifyWorkflow::plan(const Snapshot &snapshot) const
     const Command install = writeFilesCommand(
         restoreTestFiles(project, {RestoreTestNames::manual, member->name, member->dataDirectory, repository_}));
     const Command start = Command::script(hostScript("start_restore_test.sh"), arguments)
-                              .within(std::chrono::hours(24 * 6))
+                              .within(noTimeLimit)
                               .shownAs(QStringLiteral("systemctl start ") + unit);
     Change test{WorkflowText::tr("Restore the newest backup and check the data"), {}, {install, start}, {}, {}};
     test.progress = restoreTestProgress;

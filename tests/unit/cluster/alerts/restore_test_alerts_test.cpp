@@ -63,6 +63,22 @@ TEST_F(RestoreTestAlerts, ASkippedTestDoesNotClearAFailure)
     EXPECT_EQ(raised(), "restore-test-failed problem");
 }
 
+TEST_F(RestoreTestAlerts, ARestoreThatWouldMissTheObjectiveIsReported)
+{
+    ClusterStatus measured = status();
+    ASSERT_FALSE(measured.backups.empty());
+    RestoreTestRun run;
+    run.rates = RestoreRates{.fileBytes = 1, .otherSeconds = 600};
+    measured.restoreTests = {{1, run, run, {}}};
+    const auto isRaised = [&](int minutes) {
+        project.backup.restoreObjectiveMinutes = minutes;
+        const std::vector<Alert> all = alertsOf({project, measured, facts, {}, now});
+        return std::ranges::count(all, AlertKind::RestoreTime, &Alert::kind) == 1;
+    };
+    EXPECT_TRUE(isRaised(9));
+    EXPECT_FALSE(isRaised(10) || isRaised(0));
+}
+
 TEST(RestoreTestRecord, AppliesOnlyToTheLocationThatWasTested)
 {
     const QByteArray json =

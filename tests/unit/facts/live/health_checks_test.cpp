@@ -89,9 +89,10 @@ group="postgres"
     {
         QByteArray output = "\nhowdah-facts 1 M\n\n== M host\nclock=1\n\n== M health-databases\ncomplete\n";
         for (const char *part : {"archive", "backup"}) {
-            const ScriptRun run = runHere(
-                Command::program({"sh", "-c", hostScript("check_repository.sh"), "check", "psql", "demo", part}), {},
-                folder_.path());
+            const ScriptRun run =
+                runHere(Command::program({"env", "PGHOST=" + folder_.path(), "sh", "-c",
+                                          hostScript("check_repository.sh"), "check", "psql", "demo", part}),
+                        {}, folder_.path());
             output += QByteArray("\n== M health-") + part + '\n' + run.out + run.err;
         }
         EXPECT_FALSE(output.contains("KEY"));
@@ -195,6 +196,27 @@ TEST_F(RepositoryCheck, TheNumberOfRequestsIsBounded)
     setPosition("32/1000000");
     EXPECT_TRUE(check().archive.partial);
     EXPECT_LE(contentOf(folder_.filePath("calls")).count('\n'), 40);
+}
+
+TEST_F(RepositoryCheck, LaterChecksCoverTheOlderDirectories)
+{
+    // Four segments fill a directory.
+    const auto large = [](int number) { return segment(2, number / 4 * 256 + number % 4); };
+    for (int number = 4; number < 4 * 50; ++number)
+        put(large(number));
+    remove(large(4 * 3 + 1));
+    setBackup("000000020000000100000000", "1/100");
+    put("position", R"({"timeline": "00000002", "segment_size": 1073741824, "lsn": "32/100", "waiting": {}})"
+                    "\n");
+    const ArchiveCheck first = check().archive;
+    EXPECT_TRUE(first.partial);
+    EXPECT_EQ(first.missing.count, 0);
+    for (int again = 0; again < 2; ++again) {
+        const ArchiveCheck later = check().archive;
+        EXPECT_FALSE(later.partial);
+        EXPECT_EQ(later.missing.first, "000000020000000300000001");
+        EXPECT_EQ(later.missing.count, 1);
+    }
 }
 
 } // namespace

@@ -183,6 +183,7 @@ TEST_F(Operations, OverwritingDataNeedsTheNameOfThatMember)
               ErrorKind::Blocked);
 
     host("pg2").expect({.contains = "POST /reinitialize", .out = http("200 OK").out});
+    host("pg2").expect({.contains = "until this member is running"});
     EXPECT_EQ(errorOf(operate(Reinitialize{"pg2", true}, "pg2")), "");
 }
 
@@ -193,7 +194,7 @@ TEST_F(Operations, ReinitializingRecreatesALostSlotFirst)
     snapshot.facts["pg1"].live = LivePostgres();
     snapshot.facts["pg1"].live->risks.replicationSlots = {{.name = "pg2", .physical = true, .lost = true}};
     const Plan plan = workflow.plan(snapshot);
-    ASSERT_EQ(plan.steps.size(), 2);
+    ASSERT_EQ(plan.steps.size(), 3);
     EXPECT_EQ(plan.steps[0].host, "pg1");
     EXPECT_TRUE(plan.steps[0].optional);
     EXPECT_THAT(commandsOf(plan.steps[0]).at(0).input().toStdString(),

@@ -108,7 +108,9 @@ TEST_F(Update, takes_one_host_after_another_and_the_leader_last)
 {
     offers("postgresql-17", "17.10-1");
     offers("haproxy", "3.0.12-1");
-    EXPECT_EQ(steps(), "lb1/update pg2/update pg3/update pg1/update pg1/extensions pg2/extensions pg3/extensions");
+    EXPECT_EQ(
+        steps(),
+        "lb1/update pg2/update pg3/update pg1/backup-wait pg1/update pg1/extensions pg2/extensions pg3/extensions");
     const Plan plan = this->plan();
     for (std::size_t i = 1; !plan.steps.at(i).id.endsWith("/extensions"); ++i)
         EXPECT_TRUE(plan.steps[i].needs.contains(plan.steps[i - 1].id)) << plan.steps[i].id.toStdString();
@@ -127,9 +129,11 @@ TEST_F(Update, pauses_the_pooler_only_for_the_switchover)
     QStringList ids;
     for (const Step &step : plan.steps)
         ids << step.id;
-    ASSERT_THAT(ids.join(' ').toStdString(),
-                HasSubstr("lb1/undrain-pg3 lb1/drain-pg1 pg1/readers pg1/checkpoint lb1/pause-pooler pg1/switchover "
-                          "lb1/resume-pooler pg1/update lb1/undrain-pg1"));
+    ASSERT_THAT(
+        ids.join(' ').toStdString(),
+        HasSubstr(
+            "lb1/undrain-pg3 pg1/backup-wait lb1/drain-pg1 pg1/readers pg1/checkpoint lb1/pause-pooler pg1/switchover "
+            "lb1/resume-pooler pg1/update lb1/undrain-pg1"));
     const Step &switchover = *plan.find("pg1/switchover");
     EXPECT_EQ(commandsOf(switchover).size(), 1U) << "everything slow precedes the pause";
     EXPECT_FALSE(switchover.changes.front().when);
@@ -217,7 +221,7 @@ TEST_F(Update, goes_on_first_with_a_member_that_it_has_left_down)
     simulation_.facts["pg3"].patroni.reset();
     simulation_.facts["pg3"].installed.remove("postgresql-17");
     EXPECT_EQ(refusal(), "");
-    EXPECT_THAT(steps(), testing::StartsWith("pg3/update pg2/update pg1/update"));
+    EXPECT_THAT(steps(), testing::StartsWith("pg3/update pg2/update pg1/backup-wait pg1/update"));
 }
 
 TEST_F(Update, keeps_unattended_upgrades_from_the_packages_of_the_hosts_roles)

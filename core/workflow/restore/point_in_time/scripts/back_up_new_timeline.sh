@@ -7,7 +7,11 @@
 stanza=$1 damaged=$3 kind=${4:-diff}
 maintenance_session /var/run/postgresql "$2"
 [ ! -e "$damaged" ] || kind=full
-back_up() { run_pgbackrest "$stanza" "$@" --type="$kind" --delta --no-expire-auto backup; }
+# The member has that program unless an earlier release has deployed it.
+back_up() (
+    [ ! -x /usr/local/lib/howdah/run-backup ] || pgbackrest_wrapper="/usr/local/lib/howdah/run-backup /etc/member_check_$stanza.conf"
+    run_pgbackrest "$stanza" "$@" --type="$kind" --delta --no-expire-auto backup
+)
 
 if ! has_two_repositories; then
     back_up

@@ -19,7 +19,7 @@ constexpr auto fakePgbackrest = R"sh(cd "${0%/*}"
 for word; do previous=$last last=$word; done
 case " $* " in
 *' info '*) echo '[{"status": {"code": 0}, "archive": [{"id": "17-1", "database": {"id": 1}}], "backup": [{"label": "F", "database": {"id": 1},
-    "archive": {"start": "000000010000000000000001", "stop": "000000010000000000000001"}, "timestamp": {"stop": 60}}]}]' ;;
+    "archive": {"start": "000000010000000000000001", "stop": "000000010000000000000001"}, "timestamp": {"stop": 60}, "info": {"size": 1}}]}]' ;;
 *' version '*) echo 'pgBackRest 2.55.1' ;;
 *' repo-ls '*) ls archive | sed "/history/! s|.*|wal/&-$(printf %040d 0)|" ;;
 *'/backup.manifest '*) printf '\n[backup:target]\n' ;;
