@@ -66,8 +66,13 @@ def test_a_backup_whose_expiry_fails_is_not_repeated(replicas, capsys):
 
 def test_a_stuck_backup_ends_with_its_cause(settings, capsys):
     suspended = "; sleep 100 & until [ $(cat /proc/$!/comm) = sleep ]; do :; done; kill -STOP $!; wait"
-    assert backup.back_up(settings, ["sh", "-c", COPY + suspended]) == 1
-    progress, error = capsys.readouterr().out.splitlines()
+    assert (
+        backup.back_up(
+            settings, ["sh", "-c", f"{COPY}; echo 'P00 INFO: check archive for segment {SEGMENT}'{suspended}"]
+        )
+        == 1
+    )
+    progress, _, error = capsys.readouterr().out.splitlines()
     assert progress.split()[1:3] == [str(1 << 30), str(4 << 30)]
     assert error.startswith("howdah-error stalled 1 suspended ")
 

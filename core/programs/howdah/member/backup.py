@@ -83,7 +83,8 @@ class Attempt:
             if (awaited == "" or now[1]) and time.monotonic() > deadline:
                 return "howdah-error backup-wait " + (awaited or "replay")
             if self.activity.is_stalled():
-                return "howdah-error backup-wait " + awaited if awaited else self.activity.error()
+                # pgBackRest does not log the end of its first wait for a segment.
+                return "howdah-error backup-wait " + awaited if awaited and now[1] else self.activity.error()
 
     def run(self) -> int:
         reader = threading.Thread(target=self.follow, daemon=True)
