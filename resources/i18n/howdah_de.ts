@@ -8239,6 +8239,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Commit them or roll them back. The copy waits for nine minutes, and then fails.</source>
         <translation>Schließen Sie sie ab oder rollen Sie sie zurück. Die Kopie wartet neun Minuten und schlägt dann fehl.</translation>
     </message>
+    <message>
+        <source>in the database %1, tables are partitioned by the hash of an enum, which differs in each database: %2</source>
+        <translation>in der Datenbank %1 sind Tabellen nach dem Hash eines Enums partitioniert, der in jeder Datenbank anders ist: %2</translation>
+    </message>
+    <message>
+        <source>On the source, partition them by list or by another key.</source>
+        <translation>Partitionieren Sie sie auf der Quelle nach Liste oder nach einem anderen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>the copy of the database %1 reads and writes through the same foreign servers, also in a rehearsal: %2</source>
+        <translation>die Kopie der Datenbank %1 liest und schreibt über dieselben Fremdserver, auch in einem Probelauf: %2</translation>
+    </message>
+    <message>
+        <source>If one points to the source, change it in the copy with ALTER SERVER.</source>
+        <translation>Wenn einer auf die Quelle zeigt, ändern Sie ihn in der Kopie mit ALTER SERVER.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::MigrationStatus</name>
@@ -13127,6 +13143,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Wait for a running backup</source>
         <translation>Auf ein laufendes Backup warten</translation>
+    </message>
+    <message>
+        <source>the database %1 belongs to %2, and a deployment does not give it to %3</source>
+        <translation>die Datenbank %1 gehört %2, und ein Deployment überträgt sie nicht an %3</translation>
+    </message>
+    <message>
+        <source>declare %1 as its owner again, or first create %2 and run REASSIGN OWNED in that database</source>
+        <translation>tragen Sie wieder %1 als Eigentümer ein, oder legen Sie zuerst %2 an und führen Sie in dieser Datenbank REASSIGN OWNED aus</translation>
     </message>
 </context>
 <context>

@@ -2,6 +2,7 @@
 
 #include "core/base/redactor.h"
 #include "core/plan/plan.h"
+#include "core/project/monitoring/alert_limits.h"
 #include "core/remote/transport.h"
 #include "core/run/event.h"
 

@@ -9,6 +9,7 @@
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/layout/restore_test_names.h"
+#include "core/project/repositories.h"
 #include "core/record/cluster_record.h"
 #include "core/resource/act.h"
 #include "core/resource/originals.h"

@@ -119,6 +119,17 @@ constexpr MigrationFindingText migrationFindingTexts[] = {
      QT_TRANSLATE_NOOP("howdah::MigrationFinding",
                        "attributes and privileges that apply to the whole cluster are not copied: %1"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "If a role needs one, run ALTER ROLE or GRANT after the cutover.")},
+    {"enum-hash", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::MigrationFinding",
+         "in the database %1, tables are partitioned by the hash of an enum, which differs in each database: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "On the source, partition them by list or by another key.")},
+    {"foreign-server", false,
+     QT_TRANSLATE_NOOP(
+         "howdah::MigrationFinding",
+         "the copy of the database %1 reads and writes through the same foreign servers, also in a rehearsal: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "If one points to the source, change it in the copy with ALTER SERVER.")},
     {"server-values", false,
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "in the database %1, columns hold OIDs of tables, transaction IDs "
                                                    "or positions that are valid only on the source: %2"),

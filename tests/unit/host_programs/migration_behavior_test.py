@@ -270,3 +270,20 @@ def test_a_partitioned_table_has_statistics(shop, online):
     shop.copy(online)
     shop.cut_over()
     assert ask(shop.target, "app", "SELECT attname FROM pg_stats WHERE tablename = 'whole'") == ["id"]
+
+
+def test_an_operator_that_the_restore_replaces_needs_acceptance(shop):
+    shop.source.sql("""SET ROLE app; CREATE EXTENSION citext; CREATE TABLE mail (address citext PRIMARY KEY CHECK (address <> ''));
+        CREATE VIEW pairs AS SELECT 1 FROM mail JOIN mail AS other USING (address); CREATE VIEW plain AS SELECT 1 FROM mail WHERE address = 'a';
+        CREATE POLICY hide ON mail USING (address IS DISTINCT FROM 'a')""", "shop")
+    shop.copy(False)
+    previewed, _ = shop.cut_over()
+    assert [(item["kind"], [detail.partition(" in ")[2] for detail in item["details"]]) for item in previewed if item["id"]] == [
+        ("not-copied", ["policy hide on public.mail", 'rule "_RETURN" on public.pairs'])]
+
+
+def test_the_check_names_enum_hashes_foreign_servers_and_settings_of_all_roles(shop):
+    shop.source.sql("""CREATE TYPE mood AS ENUM ('a'); CREATE TABLE moods (mood mood) PARTITION BY HASH (mood); CREATE EXTENSION postgres_fdw;
+        CREATE SERVER self FOREIGN DATA WRAPPER postgres_fdw; ALTER ROLE ALL SET work_mem = '7MB'; ALTER ROLE ALL SET timezone = 'UTC'""", "shop")
+    found = shop.findings("check", False)
+    assert [found[kind] for kind in ("enum-hash", "foreign-server", "attribute")] == [["public.moods"], ["self"], ["ALTER ROLE ALL SET work_mem=7MB"]]

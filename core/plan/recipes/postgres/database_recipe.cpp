@@ -3,6 +3,7 @@
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/users/access_state.h"
 #include "core/plan/restore/clone_recipe.h"
 #include "core/plan/restore/start_from_backup.h"
 
@@ -155,6 +156,31 @@ std::vector<Note> unknownPasswordNotes(const PlanContext &context, const QString
              PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1").arg(name)}};
 }
 
+/// The access of users follows the declared owner, so they would lose the tables of the real one.
+void refuseOwnerChanges(const Project &project, const PostgresFacts &server, PlanBuilder &plan)
+{
+    const AccessState applied = appliedAccess(server).value_or(AccessState());
+    for (const Database &database : project.postgres.databases) {
+        const auto found = std::ranges::find(server.databases, database.name, &DatabaseFact::name);
+        if (found == server.databases.end() || found->owner == ownerOf(database))
+            continue;
+        const auto followsOwner = [&](const AccessItems &items) {
+            return items.value(QStringLiteral("role:") + database.name) == found->owner;
+        };
+        const AccessItems levels = applied.databases.value(database.name);
+        if (std::ranges::any_of(applied.roles, followsOwner)
+            || levels.value(QStringLiteral("read-only")) == found->owner
+            || levels.value(QStringLiteral("read-write")) == found->owner)
+            plan.refuse(
+                refusal("unsupported-change",
+                        PlanText::tr("the database %1 belongs to %2, and a deployment does not give it to %3")
+                            .arg(database.name, found->owner, ownerOf(database)),
+                        PlanText::tr(
+                            "declare %1 as its owner again, or first create %2 and run REASSIGN OWNED in that database")
+                            .arg(found->owner, ownerOf(database))));
+    }
+}
+
 void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -224,6 +250,8 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
     if (isAdopted(context.project) && (nobodyLeads(context) || context.factsOf(*context.leader).postgres.isAbsent()))
         return; // nothing is made there unseen; the next plan sees it
     if (!nobodyLeads(context)) {
+        if (const auto &server = context.factsOf(*context.leader).postgres)
+            refuseOwnerChanges(context.project, *server, plan);
         planDatabasesOn(context, *context.leader, plan);
         return;
     }

@@ -4,6 +4,7 @@ from typing import List, Optional
 
 from howdah.server.connection import Database
 
+# USING, IS DISTINCT FROM, NULLIF and CASE cannot name the schema of their operator, so a restore can choose another.
 # A row that is newer than initdb, or than its extension, has been changed. GRANT changes a row too, so a candidate
 # counts only if the copy has another definition. Members of extensions are compared only within one version.
 DEFINITIONS_SQL = """WITH objects(class, id, schema, written, definition) AS (
@@ -37,7 +38,21 @@ FROM pg_index JOIN pg_class c ON c.oid = indexrelid
 WHERE indisunique AND indisready AND NOT indisvalid AND relkind = 'i' AND relpersistence <> 't'
 UNION ALL SELECT DISTINCT format('disabled triggers of %I on %s', conname, tgrelid::regclass), '', tgrelid::int8, NULL,
     false FROM pg_trigger JOIN pg_constraint c ON c.oid = tgconstraint
-WHERE tgisinternal AND contype <> 't' AND tgenabled IN ('D', 'R')"""
+WHERE tgisinternal AND contype <> 't' AND tgenabled IN ('D', 'R')
+UNION ALL SELECT DISTINCT format('operator %s in %s %s', refobjid::regoperator, user_.type, user_.identity), '',
+    coalesce(polrelid, conrelid, tgrelid, indrelid, adrelid, 0)::int8, NULL, false
+FROM pg_depend d LEFT JOIN pg_policy p ON (p.tableoid, p.oid) = (classid, objid)
+    LEFT JOIN pg_constraint c ON (c.tableoid, c.oid) = (classid, objid)
+    LEFT JOIN pg_trigger t ON (t.tableoid, t.oid) = (classid, objid)
+    LEFT JOIN pg_attrdef a ON (a.tableoid, a.oid) = (classid, objid)
+    LEFT JOIN pg_index ON ('pg_class'::regclass::oid, indexrelid) = (classid, objid)
+    LEFT JOIN pg_rewrite w ON (w.tableoid, w.oid) = (classid, objid),
+    pg_identify_object(CASE WHEN adrelid IS NULL THEN classid ELSE 'pg_class'::regclass::oid END,
+        coalesce(adrelid, objid), coalesce(adnum, objsubid)) AS user_
+WHERE refclassid = 'pg_operator'::regclass AND refobjid >= 16384 AND deptype = 'n' AND indisvalid IS NOT FALSE
+    AND classid NOT IN ('pg_amop'::regclass, 'pg_operator'::regclass) AND user_.identity !~ '(^| )pg_temp'
+    AND NOT EXISTS (SELECT FROM pg_depend e WHERE e.deptype = 'e'
+        AND e.objid = coalesce(ev_class, polrelid, nullif(conrelid, 0), indrelid, adrelid, d.objid))"""
 EXTENSIONS_SQL = "SELECT extname || ' ' || extversion FROM pg_extension"
 
 

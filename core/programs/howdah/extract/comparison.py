@@ -8,7 +8,6 @@ from howdah.compare.access import Access, AccessComparison, gains_text
 from howdah.compare.catalog import OBJECTS_SQL, Objects, Roles
 from howdah.compare.data import DataComparison, Digests, data_changes, relations_of
 from howdah.compare.differences import Differences, shortened
-from howdah.compare.left_out import left_out
 from howdah.compare.settings import Effective, Settings, setting_changes
 from howdah.compare.side import Side
 from howdah.extract.order import EXTRACT
@@ -59,8 +58,6 @@ class Comparison:
             relations = [row for row in relations_of(self.restored) if oids is None or row["oid"] in oids]
             queries = DATA.queries(relations, large_objects)
             self.digests, self.relations, self.queries = DATA.digests(self.restored, queries), relations, queries
-            if oids:  # a database without these relations has nothing that belongs to them
-                self.add("not-copied", left_out(self.restored, Database(self.live, "postgres"), oids))
 
     def compare_data(self, digests: Digests, relations: List[Row], unrefreshed: List[str]) -> None:
         found: Dict[str, List[str]] = {"unrefreshed": unrefreshed}

@@ -5,12 +5,14 @@ import itertools
 from typing import Any, Dict, List, Set, Tuple
 
 from howdah.compare.data import PLANNING_SQL, digests_in
+from howdah.compare.left_out import left_out
 from howdah.extract.comparison import Comparison
 from howdah.extract.dependents import missing_dependents
 from howdah.extract.large_objects import LargeObjects, is_one_of
 from howdah.extract.order import EXTRACT
 from howdah.extract.transfer import Connection, require_load_space, transfer, transfer_in_transaction
 from howdah.process import Stop
+from howdah.server.connection import Database
 from howdah.server.connection import TEXT_FORM
 from howdah.server.loading import computing_settings, set_sql, unpin_sql
 from howdah.server.member import psql
@@ -224,6 +226,12 @@ class RecoveredTable:
         views = [each for each in self.report["missing"] if each.get("view") and each["statement"] and self.new == self.old]
         names.update(("TABLE " + each["view"], "TABLE " + each["view"]) for each in views)
         with comparison.optional():
+            oids = [each["oid"] for each in self.named_objects()]
+            comparison.add("not-copied", left_out(comparison.restored, Database(comparison.live, EXTRACT.database), oids))
+            if self.new != self.old:  # a value that named the table follows its new name
+                comparison.add("not-compared", self.source.column(
+                    "SELECT attrelid::regclass || '.' || attname || ' (regclass)' FROM pg_attribute "
+                    "WHERE atttypid = 'regclass'::regtype AND NOT attisdropped AND attrelid " + self.family))
             comparison.compare_access(EXTRACT.database, names, "\n".join(each["statement"][len("BEGIN;"):-len("COMMIT;")] for each in views))
         self.report["differences"] = comparison.report()
 

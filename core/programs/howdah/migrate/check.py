@@ -8,7 +8,7 @@ from typing import Dict, List, Sequence
 
 from howdah.compare.catalog import Roles
 from howdah.compare.data import NOT_OF_EXTENSION, PLANNING_SQL, relations_of, user_tables
-from howdah.compare.settings import Settings
+from howdah.compare.settings import OF_SERVER as DATA_SETTINGS, Settings
 from howdah.migrate.catalog import databases_of, extensions_of, is_among, is_replicable, missing_tablespaces, size_of, user_objects
 from howdah.migrate.copies import create_database, temporary_database
 from howdah.migrate.dump import dump, new_archive, spare_space
@@ -119,6 +119,8 @@ def check_copyable(name: str, like: Row) -> None:
     note("unreadable", name, [row["shown"] for row in relations if row["kind"] != "m" and not row["readable"]] + SOURCE.column(
         "SELECT 'large object ' || oid FROM pg_largeobject_metadata WHERE NOT pg_has_role(lomowner, 'USAGE') AND NOT EXISTS (SELECT FROM aclexplode(lomacl) "
         "WHERE privilege_type = 'SELECT' AND CASE WHEN grantee = 0 THEN true ELSE pg_has_role(grantee, 'USAGE') END) LIMIT 10", name))
+    note("enum-hash", name, SOURCE.column("""SELECT DISTINCT partrelid::regclass::text FROM pg_partitioned_table JOIN pg_opclass c ON c.oid = ANY (partclass)
+        WHERE partstrat = 'h' AND opcintype = 'anyenum'::regtype""", name))
     note("oids", name, [table["shown"] for table in user_tables(relations) if table["has_oids"]])
     superusers = [role for role in TARGET.column("SELECT rolname FROM pg_roles WHERE rolsuper") if role != like["owner"] or role == owner_of(name, like)]
     note("definer", name, SOURCE.column("SELECT p.oid::regproc::text FROM pg_proc p JOIN pg_roles r ON r.oid = proowner WHERE prosecdef AND NOT rolsuper AND %s AND %s" % (
@@ -139,6 +141,7 @@ def check_database(name: str, like: Row) -> int:
         UNION ALL SELECT 'slot ' || slot_name FROM pg_replication_slots WHERE datoid = {1} AND NOT starts_with(slot_name::text, '{0}_')
         UNION ALL SELECT 'options of a user mapping for ' || srvname FROM pg_user_mappings
             WHERE umoptions IS NULL AND current_setting('is_superuser') = 'off'""".format(REQUEST["prefix"], like["oid"]), name))
+    note("foreign-server", name, SOURCE.column("SELECT srvname FROM pg_foreign_server ORDER BY 1", name))
     note("server-values", name, [row["shown"] for row in SOURCE.rows(SERVER_VALUES_SQL, name)[:200]
                                  if SOURCE.attempt(PLANNING_SQL + row["query"], name).stdout.strip() == "t"])
     if REQUEST["online"]:
@@ -202,7 +205,9 @@ def check_roles(databases: Dict[str, Row]) -> None:
     note("shared-role", "", [name for name in sorted(roles) if name in present and not present[name]["copied"] and not OF_SERVER.match(name)])
     own = SOURCE.value("session_user")  # it has its predefined roles for the migration
     note("membership", "", ["%(member)s IN %(group)s" % row for row in Memberships(databases).withheld if row["member"] != own or not OF_SERVER.match(row["group"])])
-    note("attribute", "", ["%s %s" % (role["rolname"], name.upper()) for role in roles_to_copy() for name in ("createrole", "createdb")
+    for_all = SOURCE.column("SELECT unnest(setconfig) FROM pg_db_role_setting WHERE setdatabase = 0 AND setrole = 0")
+    note("attribute", "", ["ALTER ROLE ALL SET " + entry for entry in for_all if entry.partition("=")[0].lower() not in DATA_SETTINGS
+                           and "." not in entry.partition("=")[0]] + ["%s %s" % (role["rolname"], name.upper()) for role in roles_to_copy() for name in ("createrole", "createdb")
                            if role["rol" + name] and not role["rolsuper"]] + sorted(set(server_privileges(SOURCE)) - set(server_privileges(TARGET))))
 
 

@@ -1,6 +1,6 @@
 #include "core/workflow/restore/table/dump_download.h"
 
-#include "core/project/project.h"
+#include "core/project/monitoring/alert_limits.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 

@@ -60,6 +60,15 @@ protected:
     std::vector<DatabaseUser> &users_ = hosts_.project.postgres.users;
 };
 
+TEST_F(Users, ANewOwnerIsRefusedUntilItOwnsTheDatabase)
+{
+    hosts_.project.postgres.databases[0].owner = "other";
+    EXPECT_EQ(codesOf(replan()), QStringList{"unsupported-change"});
+    for (DatabaseFact &database : hosts_.facts["pg1"].postgres->databases)
+        database.owner = "other";
+    EXPECT_EQ(codesOf(replan()), QStringList());
+}
+
 TEST_F(Users, AProjectWithoutUsersGetsNoStepAndNoFile)
 {
     Simulation plain(plainProject());
