@@ -65,7 +65,16 @@ bool OperationRun::stopWaiting()
     if (!operation_ || !std::holds_alternative<Reinitialize>(*operation_))
         return false;
     std::static_pointer_cast<OperationWorkflow>(compared()->workflow)->stopWaiting();
-    Run::requestStop();
+    // An earlier stop could cancel the request itself.
+    const auto stopAtCopy = [this](const std::vector<RunEvent> &seen) {
+        for (const RunEvent &each : seen) {
+            const auto *step = std::get_if<StepStarted>(&each.what);
+            if (step != nullptr && step->step.endsWith(QLatin1String("/copy")))
+                Run::requestStop();
+        }
+    };
+    stopAtCopy(history());
+    connect(this, &Run::events, this, stopAtCopy);
     return true;
 }
 

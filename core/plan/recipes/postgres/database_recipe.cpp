@@ -250,7 +250,7 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
     if (isAdopted(context.project) && (nobodyLeads(context) || context.factsOf(*context.leader).postgres.isAbsent()))
         return; // nothing is made there unseen; the next plan sees it
     if (!nobodyLeads(context)) {
-        if (const auto &server = context.factsOf(*context.leader).postgres)
+        if (const PostgresFacts *server = context.factsOf(*context.leader).postgres.found())
             refuseOwnerChanges(context.project, *server, plan);
         planDatabasesOn(context, *context.leader, plan);
         return;

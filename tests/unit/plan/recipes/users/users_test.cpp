@@ -64,7 +64,7 @@ TEST_F(Users, ANewOwnerIsRefusedUntilItOwnsTheDatabase)
 {
     hosts_.project.postgres.databases[0].owner = "other";
     EXPECT_EQ(codesOf(replan()), QStringList{"unsupported-change"});
-    for (DatabaseFact &database : hosts_.facts["pg1"].postgres->databases)
+    for (DatabaseFact &database : hosts_.facts["pg1"].postgres.found()->databases)
         database.owner = "other";
     EXPECT_EQ(codesOf(replan()), QStringList());
 }
