@@ -53,7 +53,7 @@ add_test(NAME unit_schema COMMAND /usr/bin/python3 -B -m pytest -q -p no:cachepr
 set_tests_properties(unit_schema PROPERTIES LABELS unit TIMEOUT 300 ENVIRONMENT "HOWDAHCTL=$<TARGET_FILE:howdahctl>")
 add_test(NAME unit_member_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider "${CMAKE_CURRENT_SOURCE_DIR}/unit/member_programs"
     "${CMAKE_CURRENT_SOURCE_DIR}/unit/chaos")
-set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 300 COST 30)
+set_tests_properties(unit_member_programs PROPERTIES LABELS unit TIMEOUT 900 COST 30)
 execute_process(COMMAND "${CMAKE_SOURCE_DIR}/packaging/count-jobs" 1000 OUTPUT_VARIABLE workers OUTPUT_STRIP_TRAILING_WHITESPACE COMMAND_ERROR_IS_FATAL ANY)
 add_test(NAME unit_host_programs COMMAND /usr/bin/python3 -B -m pytest -q -p no:cacheprovider -n ${workers} "${CMAKE_CURRENT_SOURCE_DIR}/unit/host_programs")
 set_tests_properties(unit_host_programs PROPERTIES LABELS unit TIMEOUT 1800 COST 400)

@@ -3281,7 +3281,7 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>Backup or restore without progress (s)</source>
-        <translation>Backup oder Wiederherstellung ohne Fortschritt (s)</translation>
+        <translation>Ohne Fortschritt (s)</translation>
     </message>
 </context>
 <context>
