@@ -54,6 +54,12 @@ def test_a_generated_column_with_other_values_needs_acceptance_before_the_lockou
     assert listed(shop.cut_over()[1]) == {("computed",): ["public.sales.day"]}
 
 
+def test_a_generated_column_that_the_source_cannot_compute_is_not_compared(shop):
+    ask(shop.source, "app", DAY.replace("day_of", "local_day") + SALES)
+    shop.source.sql("REVOKE EXECUTE ON FUNCTION local_day FROM PUBLIC, app", "shop")
+    assert listed(shop.copy(False)) == {("not-compared",): ["public.sales.day"]}
+
+
 def test_materialized_views_that_need_a_search_path_or_fail_are_named(shop):
     ask(shop.source, "app", """CREATE FUNCTION total() RETURNS bigint LANGUAGE plpgsql SET search_path = public AS 'BEGIN RETURN (SELECT count(*) FROM orders); END';
         CREATE MATERIALIZED VIEW totals AS SELECT total(); ALTER FUNCTION total RESET ALL;

@@ -248,3 +248,22 @@ def test_an_index_that_a_dump_leaves_out_is_listed(member):
     for table, name, index in [("mail", "mail_old", "mail_old_half"), ("", "app_old", "half")]:
         differences = member.recover(table, name, database="app").report["differences"]
         assert [(item["kind"], item["details"]) for item in differences] == [("not-copied", ["invalid unique index public." + index])]
+
+
+def test_a_suggested_view_keeps_its_operators_with_any_search_path(member):
+    member.sql("""CREATE SCHEMA "Ext"; CREATE EXTENSION citext SCHEMA "Ext"; SET search_path = public, "Ext";
+        CREATE TABLE people AS SELECT 'Ann'::citext AS name; CREATE TABLE guests AS SELECT 'ANN'::citext AS name;
+        CREATE VIEW invited AS SELECT name FROM people JOIN guests USING (name)""")
+    member.back_up()
+    member.sql("DROP TABLE guests CASCADE")
+    report = member.recover("guests", "guests").report
+    assert report["differences"] == []
+    member.sql(report["missing"][0]["statement"])
+    assert member.sql("SELECT count(*) FROM invited") == "1"
+
+
+def test_a_column_that_names_tables_is_listed_if_the_table_gets_another_name(member):
+    member.sql("CREATE TABLE jobs (target regclass); INSERT INTO jobs VALUES ('jobs')")
+    member.back_up()
+    differences = member.recover("jobs", "jobs_old").report["differences"]
+    assert [(item["kind"], item["details"]) for item in differences] == [("not-compared", ["public.jobs_old.target (regclass)"])]

@@ -71,7 +71,7 @@ class Comparison:
         if not self.original:
             return
         statements = "BEGIN; SET LOCAL lock_timeout = '3s';\n\\unset ON_ERROR_STOP\n\\set ON_ERROR_ROLLBACK on\n%s\n"
-        rows = self.live.execute(statements % trial + "\\set ON_ERROR_STOP on\n%s; ROLLBACK" % rows_sql(OBJECTS_SQL), database)
+        rows = self.live.execute(statements % trial + "\\set ON_ERROR_STOP on\nSET LOCAL search_path = pg_catalog; %s; ROLLBACK" % rows_sql(OBJECTS_SQL), database)
         access = Access(Roles(self.live), Objects(json.loads(rows)))
         known = self.original.access.objects.by_name
         self.add("not-compared", [name for name, old in (names or {}).items() if old in known and name not in access.objects.by_name])

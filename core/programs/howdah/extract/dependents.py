@@ -10,6 +10,7 @@ LONGEST_RESULT = 30000  # bytes; Howdah keeps the last 64 KiB of the output
 
 # An object is a part of the one on which it depends automatically or internally. Publication memberships, and constraint triggers
 # that name the table in FROM, are exceptions. A view is dropped with its rule, and a foreign key with its part for a referenced partition.
+# A view's definition cannot name the schema of the operator behind USING or NULLIF, so its statement sets the search path.
 DEPENDENTS_SQL = """
 WITH RECURSIVE edges AS (
     SELECT classid, objid, objsubid, refclassid, refobjid, refobjsubid, deptype IN ('a', 'i', 'P', 'S') AND classid <> 'pg_publication_rel'::regclass
@@ -28,7 +29,7 @@ SELECT classid::int8, concat_ws(' ', type, identity) AS object, CASE type WHEN '
     FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = objid) ELSE '' END AS view, coalesce(
     (SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s;', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
      WHERE (tableoid, oid) = (classid, objid) AND contype = 'f'),
-    (SELECT format('BEGIN; CREATE VIEW %s%s AS%s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; %6$sCOMMIT;', identity,
+    (SELECT format('BEGIN; %7$sCREATE VIEW %1$s%2$s AS%3$s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; %6$sCOMMIT;', identity,
                    ' WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid), relowner::regrole, {grantees}, array_to_string(ARRAY(
         SELECT format('GRANT %s ON %s TO %s%s; ', string_agg(concat(privilege_type, ' (' || quote_ident(attname) || ')'), ', '), identity,
                       CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
@@ -39,7 +40,10 @@ SELECT classid::int8, concat_ws(' ', type, identity) AS object, CASE type WHEN '
         UNION ALL SELECT format('COMMENT ON %s IS %L; ', coalesce('COLUMN ' || identity || '.' || quote_ident(attname), 'VIEW ' || identity), description)
         FROM pg_description d LEFT JOIN pg_attribute ON (attrelid, attnum) = (objoid, d.objsubid) WHERE (classoid, objoid) = (classid, objid)
         UNION ALL SELECT pg_get_triggerdef(oid) || '; ' FROM pg_trigger WHERE tgrelid = objid
-        UNION ALL SELECT pg_get_ruledef(oid) || ' ' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''))
+        UNION ALL SELECT pg_get_ruledef(oid) || ' ' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''), (
+        SELECT 'SET LOCAL search_path = ' || string_agg(DISTINCT oprnamespace::regnamespace::text, ', ') || '; '
+        FROM pg_rewrite r JOIN pg_depend d ON (d.classid, d.objid) = (r.tableoid, r.oid)
+        JOIN pg_operator o ON (o.tableoid, o.oid) = (refclassid, refobjid) WHERE ev_class = whole.objid))
      FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement
 FROM whole, pg_identify_object(classid, objid, objsubid)
 WHERE NOT (classid = 'pg_class'::regclass AND objid {family})

@@ -2,13 +2,13 @@
 
 import concurrent.futures
 import time
-from typing import Dict, List
+from typing import Dict, List, Optional
 
 from howdah.compare.data import LARGE_OBJECTS, PLANNING_SQL, DataComparison, Digests, by_size, data_changes, of_extension, relations_of, user_tables
 from howdah.migrate.order import MIGRATE, REQUEST, copy_name
 from howdah.migrate.origin import Origin
 from howdah.migrate.servers import SOURCE, TARGET
-from howdah.server.connection import Database, Row
+from howdah.server.connection import Database, Row, Server
 from howdah.server.loading import computing_settings, search_path_of, set_sql
 from howdah.server.sql import sql_name
 
@@ -51,20 +51,29 @@ def first_of(digests: Digests, relation: Row) -> str:
     return digests.get(relation["name"], ["absent"])[0]
 
 
-def stale_columns(origin: Origin) -> List[str]:
+def computed_values(server: Server, database: str, table: Row) -> Optional[Dict[str, List[str]]]:
+    """Digests of a sample's generated columns, by the digest of the other columns. None if they cannot be read."""
+    query = "SELECT md5(ROW(%s)::text), %s FROM ONLY %s LIMIT 10000" % (", ".join(sql_name(column["name"]) for column in table["columns"]), ", ".join(
+        "md5(%s::text)" % sql_name(name) for name in table["computed"]), table["name"])
+    result = server.attempt(PLANNING_SQL + query, database)
+    return None if result.returncode else {line[:32]: line.split("|")[1:] for line in result.stdout.splitlines()}
+
+
+def stale_columns(origin: Origin) -> Found:
     """Generated columns that the copy computes otherwise. Their function or the writers' settings have changed, which the source shows for
     all rows. Or the cluster's version computes other values, which shows in a sample of the rows that both sides have."""
     settings = origin.writing_settings()
     session = set_sql(dict(computing_settings(settings), search_path=search_path_of(settings, origin.like["owner"])))
-    found = {row["shown"] for row in SOURCE.rows(COMPUTED_SQL, origin.name) if SOURCE.attempt(session + row["query"], origin.name, None).stdout.strip() == "t"}
+    answers = {row["shown"]: SOURCE.attempt(session + row["query"], origin.name, None).stdout.strip() for row in SOURCE.rows(COMPUTED_SQL, origin.name)}
+    found, unread = {name for name in answers if answers[name] == "t"}, {name for name in answers if answers[name] not in ("t", "f")}
     for table in (table for table in user_tables(relations_of(origin.database)) if table["computed"]):
-        query = "SELECT md5(ROW(%s)::text), %s FROM ONLY %s LIMIT 10000" % (", ".join(sql_name(column["name"]) for column in table["columns"]), ", ".join(
-            "md5(%s::text)" % sql_name(name) for name in table["computed"]), table["name"])
-        old, new = ({line[:32]: line.split("|")[1:] for line in server.attempt(PLANNING_SQL + query, name).stdout.splitlines()}
-                    for server, name in [(SOURCE, origin.name), (TARGET, copy_name(origin.name))])
-        found.update("%s.%s" % (table["shown"], name) for key in old.keys() & new.keys()
-                     for name, one, other in zip(table["computed"], old[key], new[key]) if one != other)
-    return sorted(found)
+        names = ["%s.%s" % (table["shown"], name) for name in table["computed"]]
+        old, new = computed_values(SOURCE, origin.name, table), computed_values(TARGET, copy_name(origin.name), table)
+        if old is None or new is None:
+            unread.update(names)
+        else:
+            found.update(name for key in old.keys() & new.keys() for name, one, other in zip(names, old[key], new[key]) if one != other)
+    return {"computed": sorted(found), "not-compared": sorted(unread - found)}
 
 
 def require_comparable(database: str) -> None:

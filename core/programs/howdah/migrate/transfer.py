@@ -63,7 +63,9 @@ def copy() -> Row:
         found = complete_online_copies(origins) if REQUEST["online"] else found
         Progress("compare")
         for origin in origins:
-            RECORD["databases"][origin.name]["found"] = dict(found[origin.name], computed=stale_columns(origin), **Data(origin.name, True).found)
+            for kind, names in [*stale_columns(origin).items(), *Data(origin.name, True).found.items()]:
+                found[origin.name][kind] = sorted({*found[origin.name].get(kind, []), *names})
+            RECORD["databases"][origin.name]["found"] = found[origin.name]
     review.compare_behavior(origins)
     review.add_known_data()
     review.open_rehearsal(origins)
