@@ -28,8 +28,11 @@ Result<> editProjectFile(const QString &fileName, const std::function<Result<Pro
         return fail(after.error());
     QFile file(fileName);
     if (file.open(QIODevice::ReadOnly) && file.readAll() != formatProject(*project)) {
-        const QString copy = QStringLiteral("%1.before-%2")
+        const QString stem = QStringLiteral("%1.before-%2")
                                  .arg(fileName, QDateTime::currentDateTimeUtc().toString(u"yyyyMMdd'T'hhmmss'Z'"));
+        QString copy = stem;
+        for (int number = 2; QFile::exists(copy) && number < 1000; ++number)
+            copy = QStringLiteral("%1-%2").arg(stem).arg(number);
         if (!file.copy(copy))
             return fail(ErrorKind::Io, QStringLiteral("could not write %1: %2").arg(copy, file.errorString()));
         tell(QStringLiteral("The previous project file, with its comments and layout, is kept as %1.").arg(copy));

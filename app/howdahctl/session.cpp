@@ -7,7 +7,6 @@
 #include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 #include "core/record/local_origin.h"
-#include "core/remote/ssh/ssh_transport.h"
 #include "core/run/survey/watch.h"
 #include "core/workflow/deploy/secret_changes.h"
 
@@ -75,8 +74,7 @@ Result<Session> Session::open(const CommonOptions &common, Purpose purpose, bool
     session.project_ = std::move(*project);
     session.secrets_ = secretsAtHand(common, session.project_.id);
     session.interrupt_ = std::make_unique<Interrupt>();
-    session.connect_ =
-        sshTransportFactory(std::make_shared<TerminalInteraction>(!common.noInput, common.acceptNewKeys));
+    session.connectWith({});
     return session;
 }
 
@@ -176,6 +174,12 @@ Redactor Session::redactor() const
 Result<Survey> Session::look(const Transports &known) const
 {
     return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true}, {}, stop()), false);
+}
+
+void Session::connectWith(SshOptions options)
+{
+    connect_ = sshTransportFactory(std::make_shared<TerminalInteraction>(!common_.noInput, common_.acceptNewKeys),
+                                   std::move(options));
 }
 
 void Session::compressConnections()

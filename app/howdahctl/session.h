@@ -7,6 +7,7 @@
 #include "core/plan/planner.h"
 #include "core/project/purpose.h"
 #include "core/project/required_secrets.h"
+#include "core/remote/ssh/ssh_transport.h"
 #include "core/secrets/secret_store.h"
 #include "core/workflow/cluster_session.h"
 
@@ -42,6 +43,7 @@ public:
     [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
     /// As look(), with the health checks.
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
+    void connectWith(SshOptions options);
     /// Later connections are for repeated polls: compressed, and not retried after a refused login.
     void compressConnections();
     /// New connections to the hosts, for a workflow; with `peer`, also to those of the other site.

@@ -1,5 +1,6 @@
 #include "core/tls/external_issuer.h"
 
+#include "core/tls/certificate.h"
 #include "core/tls/openssl_objects.h"
 #include "core/tls/tls_text.h"
 
@@ -25,6 +26,19 @@ QList<QByteArray> pemsOf(const STACK_OF(X509) * list)
     for (int i = 0; i < sk_X509_num(list); ++i)
         certificates << pemOf(sk_X509_value(list, i));
     return certificates;
+}
+
+/// PEM text as OpenSSL reads it. PowerShell writes UTF-16, and joined files can mix encodings or lack a newline. DER is unchanged.
+QByteArray withPlainPem(const QByteArray &content)
+{
+    QByteArray text = content;
+    text.replace('\0', "");
+    if (!text.contains("-----BEGIN "))
+        return content;
+    return text.replace('\xff', "")
+        .replace('\xfe', "")
+        .replace("\xef\xbb\xbf", "")
+        .replace("-----BEGIN ", "\n-----BEGIN ");
 }
 
 } // namespace
@@ -69,8 +83,9 @@ Result<QByteArray> makeSigningRequest(const Secret &key, const QStringList &name
     return written(bio.get());
 }
 
-QList<QByteArray> certificatesInAnyForm(const QByteArray &content)
+QList<QByteArray> certificatesInAnyForm(const QByteArray &file)
 {
+    const QByteArray content = withPlainPem(file);
     QList<QByteArray> found = certificatesIn(content);
     std::unique_ptr<PKCS7, Freer<PKCS7_free>> bundle(
         PEM_read_bio_PKCS7(reading(content).get(), nullptr, noPassphrase, nullptr));
@@ -89,7 +104,12 @@ Result<QList<QByteArray>> verifiedChain(const QByteArray &certificate, const QLi
 {
     const Certificate leaf = certificateIn(certificate);
     const Store store(X509_STORE_new());
-    for (const QByteArray &pem : issuers) {
+    // OpenSSL takes the first valid certificate of an issuer. It must be the renewed one.
+    QList<QByteArray> latestFirst = issuers;
+    std::ranges::stable_sort(latestFirst, std::greater(), [](const QByteArray &pem) {
+        return readCertificate(pem).value_or(CertificateInfo()).until.toSecsSinceEpoch();
+    });
+    for (const QByteArray &pem : std::as_const(latestFirst)) {
         if (const Certificate issuer = certificateIn(pem); issuer && X509_check_ca(issuer.get()) != 0)
             X509_STORE_add_cert(store.get(), issuer.get());
     }

@@ -12,7 +12,7 @@ namespace howdah {
 [[nodiscard]] Result<QByteArray> makeSigningRequest(const Secret &key, const QStringList &names);
 
 /// Each certificate of a PEM, DER or PKCS #7 file, as PEM.
-[[nodiscard]] QList<QByteArray> certificatesInAnyForm(const QByteArray &content);
+[[nodiscard]] QList<QByteArray> certificatesInAnyForm(const QByteArray &file);
 
 /// The chain from a server's certificate to a self-signed root, taken from `issuers` and verified as a client would. The error is OpenSSL's reason.
 [[nodiscard]] Result<QList<QByteArray>> verifiedChain(const QByteArray &certificate, const QList<QByteArray> &issuers,

@@ -3,6 +3,8 @@
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
 
+#include <mutex>
+
 namespace howdah::ctl {
 
 int runPing(const CommonOptions &common)
@@ -10,6 +12,14 @@ int runPing(const CommonOptions &common)
     Result<Session> session = Session::open(common, Purpose::Tend);
     if (!session)
         return report(session.error());
+    std::mutex mutex;
+    QHash<QString, SshClient> clients;
+    SshOptions options;
+    options.onClient = [&](const QString &host, const SshClient &client) {
+        const std::scoped_lock lock(mutex);
+        clients.insert(host, client);
+    };
+    session->connectWith(std::move(options));
     Result<Survey> found = session->ask(false);
     if (!found)
         return report(found.error());
@@ -24,6 +34,9 @@ int runPing(const CommonOptions &common)
         } else {
             print(QStringLiteral("%1  no  %2").arg(host.name, -16).arg(describe(found->failures[host.name])));
         }
+        if (const auto client = clients.constFind(host.name); client != clients.cend())
+            tell(QStringLiteral("%1: %2, because %3")
+                     .arg(host.name, QLatin1String(client->isOpenSsh ? "OpenSSH" : "libssh"), client->reason));
     }
     if (found->failures.isEmpty())
         return Success;

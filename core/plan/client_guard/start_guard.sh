@@ -8,11 +8,11 @@ unit=$1 seconds=$2 dir=/run/$1
 shift 2
 
 # The process that holds this run's host lock exits when the run ends, also if the connection stays open.
-owner=$sshd
+owner=$connection
 for record in /run/howdah/run.holder /run/howdah/lock.*/run.holder; do
     [ -f "$record" ] || continue
     { read -r _ && read -r keeper && read -r their_sshd; } <"$record" || continue
-    [ "$their_sshd" != "$sshd" ] || owner=$keeper
+    [ "$their_sshd" != "$connection" ] || owner=$keeper
 done
 
 # SCRIPT ARGUMENT…: returns when the guard has made its change or has declined to, and prints its report.

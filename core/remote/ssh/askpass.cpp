@@ -17,17 +17,9 @@ namespace {
 // "none" is a notice, such as a request to touch a security key.
 constexpr auto askpassScript = R"(#!/bin/sh
 [ "$SSH_ASKPASS_PROMPT" != none ] || exit 0
-printf '%s\0' "$1" >"${0%/*}/question" && IFS= read -r answer <"${0%/*}/answer" && printf '%s\n' "$answer"
+[ "$PPID" = "$HOWDAH_MASTER" ] && asker=master || asker=$PPID
+printf '%s %s\0' "$asker" "$1" >"${0%/*}/question" && IFS= read -r answer <"${0%/*}/answer" && printf '%s\n' "$answer"
 )";
-
-/// False also on a filesystem that is mounted with noexec.
-bool installAskpass(const QString &path)
-{
-    QFile script(path);
-    return script.open(QIODevice::WriteOnly) && script.write(askpassScript) > 0
-           && script.setPermissions(QFile::ReadOwner | QFile::ExeOwner) && script.flush()
-           && access(QFile::encodeName(path).constData(), X_OK) == 0;
-}
 
 int openFifo(const QString &path)
 {
@@ -37,17 +29,33 @@ int openFifo(const QString &path)
 
 } // namespace
 
-Askpass::Askpass(Endpoint endpoint, InteractionHandler &interaction, SharedAnswers &answers, bool sharesPassword)
-    : endpoint_(std::move(endpoint)), interaction_(interaction), answers_(answers), sharesPassword_(sharesPassword)
+Askpass::Askpass(const HostConfig &config, InteractionHandler &interaction, SharedAnswers &answers, bool sharesPassword)
+    : endpoint_(config.endpoint),
+      interaction_(interaction),
+      answers_(answers),
+      sharesPassword_(sharesPassword),
+      acceptsNewKeys_(config.acceptsNewKeys)
 {
-    for (const QString &parent : {QDir::tempPath(), qEnvironmentVariable("XDG_RUNTIME_DIR", QDir::tempPath()),
-                                  QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation)}) {
+    constexpr qsizetype longestParent = 64; // the path of a socket in it is limited
+    for (const QString &parent :
+         {QDir::tempPath(), qEnvironmentVariable("XDG_RUNTIME_DIR", QDir::tempPath()),
+          QStandardPaths::writableLocation(QStandardPaths::GenericCacheLocation), QStringLiteral("/tmp")}) {
+        if (QFile::encodeName(parent).size() > longestParent)
+            continue;
         directory_.emplace(parent + QStringLiteral("/howdah-XXXXXX"));
-        if (directory_->isValid() && installAskpass(path("askpass")))
+        if (directory_->isValid() && install("askpass", askpassScript))
             break;
     }
     questions_.reset(openFifo(path("question")));
     replies_.reset(openFifo(path("answer")));
+}
+
+bool Askpass::install(const char *name, const QByteArray &content)
+{
+    QFile file(path(name));
+    return file.open(QIODevice::WriteOnly) && file.write(content) == content.size()
+           && file.setPermissions(QFile::ReadOwner | QFile::ExeOwner) && file.flush()
+           && access(QFile::encodeName(file.fileName()).constData(), X_OK) == 0;
 }
 
 QString Askpass::path(const char *name) const
@@ -67,7 +75,9 @@ void Askpass::serve(ChildProcess &program, Patience &patience)
     received_ += chunk.first(std::max<qsizetype>(0, read(questions_.get(), chunk.data(), chunk.size())));
     if (!received_.endsWith('\0'))
         return;
-    const QString prompt = QString::fromLocal8Bit(std::exchange(received_, {}).chopped(1)).trimmed();
+    const QString message = QString::fromLocal8Bit(std::exchange(received_, {}).chopped(1));
+    const QString prompt = message.section(u' ', 1).trimmed();
+    asker_ = message.section(u' ', 0, 0);
     const auto before = std::chrono::steady_clock::now();
     const std::optional<Secret> answer = prompt.startsWith(QLatin1String("The authenticity of host"))
                                              ? confirmHostKey(prompt, program.said(), patience.token())
@@ -98,12 +108,14 @@ std::optional<Secret> Askpass::confirmHostKey(const QString &prompt, const QStri
     const QRegularExpressionMatch match = parts.match(prompt);
     const QString type =
         match.captured(2) == u"ECDSA" ? QStringLiteral("ecdsa") : QStringLiteral("ssh-") + match.captured(2).toLower();
+    const bool isHost = asker_ == u"master";
     if (match.hasMatch()
-        && interaction_.acceptHostKey({endpoint_.name, match.captured(1), type, match.captured(3)}, stop))
+        && ((isHost && acceptsNewKeys_)
+            || interaction_.acceptHostKey({endpoint_.name, match.captured(1), type, match.captured(3)}, stop)))
         return Secret(QByteArray("yes"));
     declined_ = Error{ErrorKind::HostKey,
                       RemoteText::tr("The host key of %1 is unknown and was not accepted: %2 %3.")
-                          .arg(endpoint_.addressText(), type, match.captured(3)),
+                          .arg(isHost ? endpoint_.addressText() : match.captured(1), type, match.captured(3)),
                       RemoteText::tr("Compare the fingerprint with the output of `ssh-keygen -lf "
                                      "/etc/ssh/ssh_host_ed25519_key.pub` on the host's console, then accept the key."),
                       {}};
@@ -121,15 +133,19 @@ std::optional<Secret> Askpass::askSecret(const QString &prompt, const std::stop_
     QString key;
     if (!keyFile.isEmpty()) {
         key = what = RemoteText::tr("passphrase for %1").arg(withTilde(keyFile));
-    } else if (sharesPassword_ && password.match(prompt).hasMatch()) {
+    } else if (sharesPassword_ && asker_ == u"master" && password.match(prompt).hasMatch()) {
         key = RemoteText::tr("password for %1").arg(endpoint_.text());
     }
+    if (shared_.contains(key) && asked_.contains(asker_ + prompt)) // ssh asks again after a wrong answer
+        answers_.forget(key, shared_.take(key));
+    asked_.insert(asker_ + prompt);
     const auto ask = [&] { return interaction_.askSecret({endpoint_.name, what}, stop); };
     std::optional<Secret> answer = key.isEmpty() ? ask() : answers_.get(key, stop, ask);
     if (answer && !key.isEmpty())
         shared_.insert(key, *answer);
     if (answer || !keyFile.isEmpty()) { // an empty passphrase only skips that key
-        answered_ << what;
+        if (!answered_.contains(what))
+            answered_ << what;
         return answer.value_or(Secret());
     }
     declined_ = Error{ErrorKind::Auth,
@@ -142,7 +158,8 @@ std::optional<Secret> Askpass::askSecret(const QString &prompt, const std::stop_
 
 std::optional<Error> Askpass::failure(const QString &errorOutput)
 {
-    if (declined_ || answered_.isEmpty() || !errorOutput.contains(QLatin1String("Permission denied")))
+    static const QRegularExpression refused(QStringLiteral("Permission denied|Too many authentication failures"));
+    if (declined_ || answered_.isEmpty() || !errorOutput.contains(refused))
         return declined_;
     for (auto it = shared_.cbegin(); it != shared_.cend(); ++it)
         answers_.forget(it.key(), it.value());

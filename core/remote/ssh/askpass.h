@@ -2,9 +2,10 @@
 
 #include "core/remote/interaction.h"
 #include "core/remote/ssh/child_process.h"
-#include "core/remote/ssh/endpoint.h"
+#include "core/remote/ssh/host_config.h"
 #include "core/remote/ssh/shared_answers.h"
 
+#include <QSet>
 #include <QTemporaryDir>
 
 namespace howdah::ssh {
@@ -13,8 +14,10 @@ namespace howdah::ssh {
 class Askpass {
 public:
     /// `sharesPassword`: the answer to a password prompt is reused. That of a jump host may be a one-time code.
-    Askpass(Endpoint endpoint, InteractionHandler &interaction, SharedAnswers &answers, bool sharesPassword);
+    Askpass(const HostConfig &config, InteractionHandler &interaction, SharedAnswers &answers, bool sharesPassword);
 
+    /// Writes a file of the private directory. Returns false if its filesystem does not allow programs.
+    bool install(const char *name, const QByteArray &content);
     /// A name in the private directory.
     [[nodiscard]] QString path(const char *name) const;
     [[nodiscard]] QByteArrayList wrapped(const QByteArrayList &command) const;
@@ -33,10 +36,13 @@ private:
     InteractionHandler &interaction_;
     SharedAnswers &answers_;
     const bool sharesPassword_;
+    const bool acceptsNewKeys_;
     std::optional<QTemporaryDir> directory_;
     Descriptor questions_;
     Descriptor replies_;
     QByteArray received_;
+    QString asker_;        ///< of the current prompt: "master", or the PID of a ProxyCommand's ssh
+    QSet<QString> asked_;  ///< askers with their prompts
     QStringList answered_; ///< the prompts
     QHash<QString, Secret> shared_;
     std::optional<Error> declined_;

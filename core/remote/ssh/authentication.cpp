@@ -37,13 +37,6 @@ bool goesOn(int code)
     return code == SSH_AUTH_DENIED;
 }
 
-// libssh calls this exactly when a key is encrypted: no answer here, the question is asked later.
-int noteLocked(const char *, char *, size_t, int, int, void *locked)
-{
-    *static_cast<bool *>(locked) = true;
-    return -1;
-}
-
 KeyHandle publicPart(const QString &path)
 {
     ssh_key key = nullptr;
@@ -82,16 +75,17 @@ Result<> Authentication::run()
     return fail(error);
 }
 
+bool Authentication::leavesOtherMethods() const
+{
+    return (!hasAsked_ || !interaction_.canAsk()) && (hasOtherMethods_ || identities_.empty() || !session_.alive());
+}
+
 void Authentication::loadIdentities()
 {
     for (const QString &path : config_.identityFiles) {
-        bool locked = false;
-        ssh_key key = nullptr;
-        const int code =
-            ssh_pki_import_privkey_file(QFile::encodeName(path).constData(), nullptr, &noteLocked, &locked, &key);
-        if (code == SSH_OK || locked)
-            identities_.push_back({path, KeyHandle(key), locked});
-        else if (code != SSH_EOF)
+        if (KeyFile file = readKeyFile(path); file.key || file.isLocked)
+            identities_.push_back(std::move(file));
+        else if (QFile::exists(path))
             tried_ << RemoteText::tr("key %1 (unreadable)").arg(withTilde(path));
         else if (config_.identityFiles.size() == 1)
             tried_ << RemoteText::tr("key %1 (no such file)").arg(withTilde(path));
@@ -101,6 +95,9 @@ void Authentication::loadIdentities()
 int Authentication::tryAll(int methods)
 {
     const auto offered = static_cast<unsigned int>(methods);
+    if ((offered & SSH_AUTH_METHOD_GSSAPI_MIC) != 0
+        && config_.settings.value(QStringLiteral("gssapiauthentication")) == u"yes")
+        hasOtherMethods_ = true;
     int code = SSH_AUTH_DENIED;
     if ((offered & SSH_AUTH_METHOD_PUBLICKEY) != 0) {
         code = tryKeys(false);
@@ -120,7 +117,7 @@ int Authentication::tryKeys(bool locked)
 {
     int code = SSH_AUTH_DENIED;
     for (Identity &identity : identities_) {
-        if (identity.locked == locked && goesOn(code))
+        if (identity.isLocked == locked && goesOn(code))
             code = locked ? tryLocked(identity) : tryUnlocked(identity);
     }
     return code;
@@ -128,14 +125,11 @@ int Authentication::tryKeys(bool locked)
 
 int Authentication::tryAgent()
 {
-    if (config_.identityAgent == QLatin1String("none"))
-        return SSH_AUTH_DENIED;
-    const std::unique_ptr<AgentLine> agent = AgentLine::open(
-        config_.identityAgent.isEmpty() ? qgetenv("SSH_AUTH_SOCK") : QFile::encodeName(config_.identityAgent),
-        patience_.token());
+    const std::unique_ptr<AgentLine> agent = AgentLine::open(QFile::encodeName(config_.agentSocket), patience_.token());
     if (!agent || ssh_set_agent_socket(session_.raw(), agent->release()) != SSH_OK)
         return SSH_AUTH_DENIED;
     tried_ << RemoteText::tr("SSH agent keys");
+    hasOtherMethods_ = true; // libssh cannot use all keys of an agent
     const int code = drive([&] {
         const auto before = std::chrono::steady_clock::now();
         const int tried = ssh_userauth_agent(session_.raw(), nullptr);
@@ -346,16 +340,16 @@ tl::unexpected<Error> Authentication::broken(int code) const
     const Endpoint &endpoint = session_.endpoint();
     if (patience_.stopped())
         return stopped(endpoint);
-    if (code == SSH_AUTH_AGAIN)
+    if (code == SSH_AUTH_AGAIN && session_.alive())
         return noAnswer(endpoint, patience_.limit());
-    return fail(
-        ErrorKind::Auth,
-        RemoteText::tr("%1 closed the connection while authenticating user %2. Tried: %3.")
-            .arg(endpoint.text(), endpoint.user, tried_.join(QStringLiteral(", "))),
-        RemoteText::tr(
-            "This often means that too many keys were offered (MaxAuthTries): set the correct key in the project. PAM, "
-            "or a host that is still booting, can also cause it: check `journalctl -u ssh` on the host."),
-        session_.lastError());
+    if (session_.lastError().contains(QLatin1String("Too many authentication failures")))
+        return tooManyKeys(endpoint, tried_.join(QStringLiteral(", ")));
+    return fail(ErrorKind::Auth,
+                RemoteText::tr("%1 closed the connection while authenticating user %2. Tried: %3.")
+                    .arg(endpoint.text(), endpoint.user, tried_.join(QStringLiteral(", "))),
+                RemoteText::tr("PAM, or a host that is still booting, can cause this. Check `journalctl -u ssh` on the "
+                               "host."),
+                session_.lastError());
 }
 
 } // namespace howdah::ssh

@@ -17,13 +17,11 @@ public:
     {}
 
     Result<> run();
+    /// After a failure: whether OpenSSH may have another way in. Never after a prompt.
+    [[nodiscard]] bool leavesOtherMethods() const;
 
 private:
-    struct Identity {
-        QString path;
-        KeyHandle key;
-        bool locked = false; ///< its passphrase is needed
-    };
+    using Identity = KeyFile;
 
     void loadIdentities();
     int tryAll(int methods);
@@ -54,6 +52,7 @@ private:
     QStringList tried_;
     QStringList rejectedKeys_;
     bool hasAsked_ = false;
+    bool hasOtherMethods_ = false;
 };
 
 } // namespace howdah::ssh

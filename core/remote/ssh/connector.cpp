@@ -2,10 +2,12 @@
 
 #include "core/remote/remote_text.h"
 #include "core/remote/ssh/authentication.h"
+#include "core/remote/ssh/client_choice.h"
 #include "core/remote/ssh/host_key.h"
 #include "core/remote/ssh/tcp_connect.h"
 
 #include <QRandomGenerator>
+#include <QRegularExpression>
 
 #include <array>
 #include <fcntl.h>
@@ -21,13 +23,12 @@ constexpr auto longThought = std::chrono::seconds(20);
 struct Way {
     int fd = -1;
     std::unique_ptr<ChildProcess> proxy;
-    std::unique_ptr<Askpass> askpass{}; ///< of a ProxyCommand, which may run ssh itself
 };
 
-Result<Way> findWay(const HostConfig &config, const HostAddress &address, QByteArrayList command, SharedState &shared,
-                    Patience &patience)
+/// libssh gets a ProxyCommand only if the OpenSSH client is not installed.
+Result<Way> findWay(const HostConfig &config, const HostAddress &address, SharedState &shared, const Patience &patience)
 {
-    if (command.isEmpty() && config.proxyCommand.isEmpty()) {
+    if (config.proxyCommand.isEmpty()) {
         const Result<int> fd = tcpConnect(config.endpoint, patience);
         if (!fd)
             return fail(fd.error());
@@ -35,12 +36,7 @@ Result<Way> findWay(const HostConfig &config, const HostAddress &address, QByteA
         return Way{*fd, nullptr};
     }
     Way way{-1, std::make_unique<ChildProcess>()};
-    if (command.isEmpty()) {
-        way.askpass = std::make_unique<Askpass>(config.endpoint, *shared.interaction, shared.answers, false);
-        command = way.askpass->wrapped({"/bin/sh", "-c", "exec " + QFile::encodeName(config.proxyCommand)});
-        patience.afterEachWait(
-            [&patience, askpass = way.askpass.get(), proxy = way.proxy.get()] { askpass->serve(*proxy, patience); });
-    }
+    const QByteArrayList command{"/bin/sh", "-c", "exec " + QFile::encodeName(config.proxyCommand)};
     std::array<int, 2> ends{};
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, ends.data()) != 0)
         return outOfDescriptors(config.endpoint);
@@ -53,100 +49,182 @@ Result<Way> findWay(const HostConfig &config, const HostAddress &address, QByteA
     return way;
 }
 
-// Behind a jump host the cause of a failed connection is what the local ssh says.
-tl::unexpected<Error> explained(Error error, const HostConfig &config, const QString &said)
-{
-    if (said.isEmpty())
-        return fail(std::move(error));
-    const QString by = config.jumpHost.isEmpty() ? QStringLiteral("ProxyCommand `%1`").arg(config.proxyCommand)
-                                                 : RemoteText::tr("jump host %1").arg(config.jumpHost);
-    return fail(ErrorKind::Connect, RemoteText::tr("%1 is unreachable through %2.").arg(config.endpoint.text(), by),
-                RemoteText::tr("Check that the host is up and that port %1 is reachable from the jump host.")
-                    .arg(config.endpoint.port),
-                said);
-}
+/// One login to a host, with the client that it needs.
+class Login {
+public:
+    Login(const HostAddress &address, HostConfig config, SharedState &shared, const std::stop_token &stop)
+        : address_(address), config_(std::move(config)), shared_(shared), stop_(stop)
+    {}
 
-QString proxySaid(const Way &way)
-{
-    if (!way.proxy)
-        return {};
-    way.proxy->finish();
-    return way.proxy->said();
-}
-
-/// Sets `dropped` when the connection ended before it was set up, so that another attempt may help.
-Result<Connection> attempt(const HostConfig &config, const HostAddress &address, SharedState &shared,
-                           const std::stop_token &stop, bool &dropped)
-{
-    ConnectLimiter::Slot slot(shared.limiter,
-                              QStringLiteral("%1:%2").arg(config.endpoint.address).arg(config.endpoint.port));
-    if (!slot.enter(stop))
-        return stopped(config.endpoint);
-    const Result<QByteArrayList> forwarder = shared.jumpHosts.forwarderTo(config, address, stop);
-    if (!forwarder)
-        return fail(forwarder.error());
-    if (config.needsOpenSsh) {
-        Result<std::unique_ptr<ControlMaster>> master =
-            ControlMaster::open(address, config, *forwarder, ControlMaster::Purpose::Host,
-                                {shared.options, *shared.interaction, shared.answers}, stop);
-        if (!master)
-            return fail(master.error());
-        return Connection{nullptr, std::move(*master)};
-    }
-    Patience patience(stop, config.connectLimit);
-    Result<Way> way = findWay(config, address, *forwarder, shared, patience);
-    if (!way)
-        return fail(way.error());
-    Result<std::unique_ptr<Session>> session = Session::open(way->fd, config, shared.options, patience);
-    if (!session) {
-        if (session.error().kind == ErrorKind::Timeout && way->askpass) {
-            session.error().hint = RemoteText::tr(
-                "Run the ProxyCommand in a terminal. If it needs more time, set ConnectTimeout in ~/.ssh/config.");
-            session.error().evidence = way->proxy->said();
-            way->proxy->killAll();
+    Result<Connection> run()
+    {
+        preferPinnedName(config_, stop_);
+        // ssh does not know the project's jump host, so its connection may lead to another host with the same address.
+        if (address_.jumpHost.isEmpty() || address_.jumpHost == config_.settings.value(QStringLiteral("proxyjump"))) {
+            if (std::unique_ptr<ControlMaster> own = ControlMaster::borrow(config_, context(), stop_)) {
+                announce(true, RemoteText::tr("you have an open connection to the host"));
+                return checkKeyOfBorrowed().map([&] { return Connection{nullptr, std::move(own)}; });
+            }
         }
-        if (session.error().kind != ErrorKind::Connect)
-            return fail(session.error());
-        const QString said = proxySaid(*way);
-        if (const std::optional<Error> prompted = way->askpass ? way->askpass->failure(said) : std::nullopt)
-            return fail(*prompted);
-        dropped = said.isEmpty();
-        return explained(session.error(), config, said);
+        std::unique_lock lock(shared_.mutex);
+        QString reason = shared_.fallbacks.value(config_.endpoint.text());
+        lock.unlock();
+        reason = reason.isEmpty() ? reasonForOpenSsh(config_, stop_) : reason;
+        if (!reason.isEmpty())
+            return withOpenSsh(reason);
+        announce(false, config_.hasOpenSsh() ? RemoteText::tr("nothing requires OpenSSH")
+                                             : RemoteText::tr("the OpenSSH client is not installed"));
+        Result<Connection> first = repeated(&Login::attemptWithLibssh);
+        if (first || fallback_.isEmpty() || !config_.hasOpenSsh())
+            return first;
+        Result<Connection> second = withOpenSsh(fallback_);
+        if (second) {
+            lock.lock();
+            shared_.fallbacks.insert(config_.endpoint.text(), fallback_);
+        }
+        // libssh's error lists what was tried.
+        const bool isSameRefusal = !second && second.error().kind == first.error().kind && second.error().code.isEmpty()
+                                   && first.error().kind == ErrorKind::Auth;
+        return std::move(isSameRefusal ? first : second);
     }
-    const auto opened = std::chrono::steady_clock::now();
-    if (const Result<> known = checkHostKey(**session, config, *shared.interaction, shared.hostKeyQuestions, stop);
-        !known)
-        return fail(known.error());
-    Patience login(stop, config.connectLimit);
-    Authentication authentication(**session, config, *shared.interaction, shared.answers, login);
-    if (const Result<> loggedIn = authentication.run(); !loggedIn) {
+
+private:
+    [[nodiscard]] LoginContext context() const { return {shared_.options, *shared_.interaction, shared_.answers}; }
+
+    void announce(bool isOpenSsh, const QString &reason) const
+    {
+        if (shared_.options.onClient)
+            shared_.options.onClient(address_.name, {isOpenSsh, reason});
+    }
+
+    /// The user's ssh may have accepted a key that Howdah would not. A connection without a login method checks it.
+    Result<> checkKeyOfBorrowed()
+    {
+        std::unique_lock lock(shared_.mutex);
+        const bool wasChecked = config_.knownHostsFile.isEmpty() && config_.revokedKeys.isEmpty()
+                                && !config_.acceptsNewKeys && !config_.changedKeywords.contains(u"revokedhostkeys");
+        const QString key = config_.endpoint.text() + config_.knownHostsFile;
+        if (wasChecked || shared_.checkedKeys.contains(key))
+            return {};
+        lock.unlock();
+        config_.settings.insert(QStringLiteral("preferredauthentications"), QStringLiteral("none"));
+        const Result<Connection> probe = attemptWithOpenSsh();
+        if (!probe && probe.error().kind != ErrorKind::Auth)
+            return fail(probe.error());
+        lock.lock();
+        shared_.checkedKeys.insert(key);
+        return {};
+    }
+
+    Result<Connection> withOpenSsh(const QString &reason)
+    {
+        announce(true, reason);
+        Result<Connection> connection = repeated(&Login::attemptWithOpenSsh);
+        // ssh offers the agent's keys before the project's.
+        if (!connection && connection.error().code == u"ssh-too-many-keys" && !address_.keyFile.isEmpty()) {
+            config_.settings.insert(QStringLiteral("identitiesonly"), QStringLiteral("yes"));
+            connection = repeated(&Login::attemptWithOpenSsh);
+        }
+        return connection;
+    }
+
+    Result<Connection> repeated(Result<Connection> (Login::*attempt)())
+    {
+        const Endpoint &endpoint = config_.endpoint;
+        for (int round = 1;; ++round) {
+            {
+                ConnectLimiter::Slot slot(shared_.limiter, endpoint.knownName());
+                if (!slot.enter(stop_))
+                    return stopped(endpoint);
+                wasDropped_ = false;
+                Result<Connection> connection = (this->*attempt)();
+                if (connection || !wasDropped_ || round == attempts)
+                    return connection;
+            }
+            // Many at once were dropped together; they must not come back together.
+            const std::chrono::milliseconds jitter(QRandomGenerator::global()->bounded(100, 200 + 200 * round));
+            Patience(stop_, jitter).pause(jitter);
+            if (stop_.stop_requested())
+                return stopped(endpoint);
+        }
+    }
+
+    Result<Connection> attemptWithOpenSsh()
+    {
+        const Result<QByteArrayList> forwarder = shared_.jumpHosts.forwarderTo(config_, address_, stop_);
+        if (!forwarder)
+            return fail(forwarder.error());
+        const auto opened = std::chrono::steady_clock::now();
+        Result<std::unique_ptr<ControlMaster>> master =
+            ControlMaster::open(address_, config_, *forwarder, ControlMaster::Purpose::Host, context(), stop_);
+        if (master)
+            return Connection{nullptr, std::move(*master)};
+        // Any other first line is the cause, such as a proxy's error. In between the two times, a prompt may have been answered.
+        static const QRegularExpression closed(
+            QStringLiteral(R"(\A(kex_exchange_identification|Connection (closed|reset) by))"));
+        const auto elapsed = std::chrono::steady_clock::now() - opened;
+        wasDropped_ = master.error().kind == ErrorKind::Connect && master.error().evidence.contains(closed)
+                      && (elapsed < std::chrono::seconds(2) || elapsed > longThought);
+        return fail(master.error());
+    }
+
+    Result<Connection> attemptWithLibssh()
+    {
+        const Patience patience(stop_, config_.connectLimit);
+        Result<Way> way = findWay(config_, address_, shared_, patience);
+        if (!way)
+            return fail(way.error());
+        Result<std::unique_ptr<Session>> session = Session::open(way->fd, config_, shared_.options, patience);
+        if (!session)
+            return fail(failedHandshake(session.error(), way->proxy.get()));
+        const auto opened = std::chrono::steady_clock::now();
+        if (const Result<> known =
+                checkHostKey(**session, config_, *shared_.interaction, shared_.hostKeyQuestions, stop_);
+            !known)
+            return fail(known.error());
+        Patience login(stop_, config_.connectLimit);
+        Authentication authentication(**session, config_, *shared_.interaction, shared_.answers, login);
+        const Result<> loggedIn = authentication.run();
+        if (loggedIn)
+            return Connection{std::move(way->proxy), std::move(*session)};
         // sshd hangs up on somebody who thinks for long (LoginGraceTime); what was answered is known the next time.
-        dropped = !(*session)->alive() && std::chrono::steady_clock::now() - opened > longThought;
+        wasDropped_ = !(*session)->alive() && std::chrono::steady_clock::now() - opened > longThought;
+        if (loggedIn.error().kind == ErrorKind::Auth && authentication.leavesOtherMethods())
+            fallback_ = RemoteText::tr("libssh has no login method that the host accepts");
         return fail(loggedIn.error());
     }
-    return Connection{std::move(way->proxy), std::move(*session)};
-}
+
+    Error failedHandshake(Error error, ChildProcess *proxy)
+    {
+        if (proxy != nullptr) {
+            proxy->killAll();
+            error.evidence = proxy->said().isEmpty() ? error.evidence : proxy->said();
+            error.hint = RemoteText::tr(
+                "Run the ProxyCommand in a terminal. If it needs more time, set ConnectTimeout in ~/.ssh/config.");
+        }
+        if (std::exchange(error.code, {}) == Session::handshakeCode)
+            fallback_ = RemoteText::tr("libssh shares no algorithm with the host");
+        else
+            wasDropped_ = error.kind == ErrorKind::Connect && (proxy == nullptr || proxy->said().isEmpty());
+        return error;
+    }
+
+    const HostAddress &address_;
+    HostConfig config_;
+    SharedState &shared_;
+    const std::stop_token &stop_;
+    bool wasDropped_ = false; ///< the connection ended before it was set up, so another attempt may help
+    QString fallback_;        ///< why OpenSSH may succeed where libssh has failed
+};
 
 } // namespace
 
 Result<Connection> connectTo(const HostAddress &address, SharedState &shared, const std::stop_token &stop)
 {
-    const Result<HostConfig> config =
-        readHostConfig(address, shared.options, Patience(stop, shared.options.connectLimit));
+    Result<HostConfig> config = readHostConfig(address, shared.options, Patience(stop, shared.options.connectLimit));
     if (!config)
         return fail(config.error());
-    for (int round = 1;; ++round) {
-        bool dropped = false;
-        Result<Connection> connection = attempt(*config, address, shared, stop, dropped);
-        if (connection || !dropped || round == attempts)
-            return connection;
-        // Many at once were dropped together; they must not come back together.
-        const int jitter = QRandomGenerator::global()->bounded(100, 200 + 200 * round);
-        const Patience patience(stop, std::chrono::milliseconds(jitter));
-        patience.pause(std::chrono::milliseconds(jitter));
-        if (patience.stopped())
-            return stopped(config->endpoint);
-    }
+    return Login(address, std::move(*config), shared, stop).run();
 }
 
 } // namespace howdah::ssh

@@ -24,6 +24,9 @@ struct SharedState {
     std::mutex hostKeyQuestions;
     RefusedLogins refusals;
     JumpHosts jumpHosts;
+    std::mutex mutex;                  ///< for the members below
+    QSet<QString> checkedKeys;         ///< of the user's own connections
+    QHash<QString, QString> fallbacks; ///< by endpoint, why only OpenSSH has logged in
 };
 
 /// A session that is logged in, with the program that carries it when there is one.
@@ -32,7 +35,7 @@ struct Connection {
     std::unique_ptr<Link> link;
 };
 
-/// Configuration, way, key exchange, host key, login; one attempt, or a few when sshd drops connections (MaxStartups).
+/// Chooses the client, and logs in. sshd may drop a connection (MaxStartups), so there are a few attempts.
 Result<Connection> connectTo(const HostAddress &address, SharedState &shared, const std::stop_token &stop);
 
 } // namespace howdah::ssh

@@ -14,6 +14,11 @@ QString Endpoint::addressText() const
     return QStringLiteral("%1 (%2, port %3)").arg(name, address).arg(port);
 }
 
+QString Endpoint::knownName() const
+{
+    return port == 22 ? address : QStringLiteral("[%1]:%2").arg(address).arg(port);
+}
+
 tl::unexpected<Error> stopped(const Endpoint &endpoint)
 {
     return fail(ErrorKind::Cancelled, RemoteText::tr("Stopped on %1.").arg(endpoint.name));
@@ -60,6 +65,16 @@ tl::unexpected<Error> closedEarly(const Endpoint &endpoint, const QString &reaso
                        "(MaxStartups, PerSourcePenalties, fail2ban). Check `journalctl -u ssh` on the host.")
             .arg(endpoint.port),
         reason);
+}
+
+tl::unexpected<Error> tooManyKeys(const Endpoint &endpoint, const QString &evidence)
+{
+    return fail(Error{
+        ErrorKind::Auth,
+        RemoteText::tr("%1 refused the login, because too many keys were offered (MaxAuthTries).").arg(endpoint.text()),
+        RemoteText::tr("Set the correct key in the project, or set IdentityFile and `IdentitiesOnly yes` "
+                       "for the host in ~/.ssh/config."),
+        evidence, QStringLiteral("ssh-too-many-keys")});
 }
 
 } // namespace howdah::ssh

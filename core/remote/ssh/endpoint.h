@@ -17,6 +17,8 @@ struct Endpoint {
     [[nodiscard]] QString text() const;
     /// "pg1 (10.0.0.1, port 22)": before a login, when the user does not matter
     [[nodiscard]] QString addressText() const;
+    /// As in known_hosts.
+    [[nodiscard]] QString knownName() const;
 };
 
 [[nodiscard]] tl::unexpected<Error> stopped(const Endpoint &endpoint);
@@ -26,5 +28,6 @@ struct Endpoint {
 [[nodiscard]] tl::unexpected<Error> notConnected(const Endpoint &endpoint, const QString &before);
 [[nodiscard]] tl::unexpected<Error> connectionLost(const Endpoint &endpoint, const QString &during);
 [[nodiscard]] tl::unexpected<Error> closedEarly(const Endpoint &endpoint, const QString &reason);
+[[nodiscard]] tl::unexpected<Error> tooManyKeys(const Endpoint &endpoint, const QString &evidence);
 
 } // namespace howdah::ssh

@@ -1,5 +1,7 @@
 #pragma once
 
+#include <QFile>
+
 #include <libssh/libssh.h>
 
 #include <memory>
@@ -19,5 +21,24 @@ using KeyHandle = std::unique_ptr<ssh_key_struct, HandleDeleter>;
 using EventHandle = std::unique_ptr<ssh_event_struct, HandleDeleter>;
 using TextHandle = std::unique_ptr<char, HandleDeleter>;
 using HashHandle = std::unique_ptr<unsigned char, HandleDeleter>;
+
+struct KeyFile {
+    QString path;
+    KeyHandle key;         ///< null if the file is locked, missing or unreadable
+    bool isLocked = false; ///< its passphrase is needed
+};
+
+[[nodiscard]] inline KeyFile readKeyFile(const QString &path)
+{
+    // libssh calls this exactly when a key is encrypted.
+    const auto noteLocked = [](const char *, char *, size_t, int, int, void *locked) {
+        *static_cast<bool *>(locked) = true;
+        return -1;
+    };
+    ssh_key key = nullptr;
+    bool isLocked = false;
+    ssh_pki_import_privkey_file(QFile::encodeName(path).constData(), nullptr, noteLocked, &isLocked, &key);
+    return {path, KeyHandle(key), isLocked};
+}
 
 } // namespace howdah::ssh

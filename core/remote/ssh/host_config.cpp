@@ -16,69 +16,31 @@ namespace howdah::ssh {
 
 namespace {
 
-QString keyOf(const QString &line)
+QMap<QString, QString> settingsIn(const QByteArray &output)
 {
-    return line.section(QLatin1Char(' '), 0, 0).toLower();
-}
-
-void take(const QString &line, HostConfig &config)
-{
-    const QString key = keyOf(line);
-    const QString value = line.section(QLatin1Char(' '), 1);
-    if (key == QLatin1String("hostname"))
-        config.endpoint.address = value;
-    else if (key == QLatin1String("port"))
-        config.endpoint.port = value.toInt();
-    else if (key == QLatin1String("user"))
-        config.endpoint.user = value;
-    else if (key == QLatin1String("identityfile"))
-        config.identityFiles.append(expandHome(value));
-    else if (key == QLatin1String("identityagent") && value != QLatin1String("SSH_AUTH_SOCK"))
-        config.identityAgent = value == QLatin1String("none") ? value : expandHome(value);
-    else if (key == QLatin1String("proxyjump") && value != QLatin1String("none"))
-        config.jumpHost = value;
-    else if (key == QLatin1String("proxycommand") && value != QLatin1String("none"))
-        config.proxyCommand = value;
-    else if (key == QLatin1String("certificatefile"))
-        config.certificateFiles.append(expandHome(value));
-    else if (key == QLatin1String("controlpath") && value != QLatin1String("none"))
-        config.controlPath = value;
-    else if (key == QLatin1String("connecttimeout"))
-        config.connectLimit = std::chrono::seconds(value.toInt());
-}
-
-/// OpenSSH makes the decision; this only finds the hosts to which a line may apply.
-bool hasHostAuthority(const QString &knownHosts, const Endpoint &endpoint)
-{
-    QFile file(expandHome(knownHosts));
-    if (!file.open(QIODevice::ReadOnly))
-        return false;
-    static const QRegularExpression authority(QStringLiteral(R"(^[ \t]*@cert-authority[ \t]+(\S+))"),
-                                              QRegularExpression::MultilineOption);
-    const QStringList names{endpoint.address, QStringLiteral("[%1]:%2").arg(endpoint.address).arg(endpoint.port)};
-    const QString text = QString::fromUtf8(readWholeFile(file).value_or(QByteArray()));
-    return std::ranges::any_of(text.split(u'\n').filter(authority), [&](const QString &line) {
-        const QString patterns = QRegularExpression::escape(authority.match(line).captured(1))
-                                     .replace(QLatin1String("\\*"), QLatin1String(".*"))
-                                     .replace(QLatin1String("\\?"), QLatin1String("."))
-                                     .replace(QLatin1String("\\,"), QLatin1String("|"));
-        return names.indexOf(QRegularExpression(patterns, QRegularExpression::CaseInsensitiveOption)) >= 0;
-    });
-}
-
-bool requiresOpenSsh(const QStringList &lines, const HostAddress &address, const HostConfig &config)
-{
-    QStringList files{address.knownHostsFile};
-    bool hasAlias = false;
-    for (const QString &line : lines) {
-        const bool usesOwnFiles = address.knownHostsFile.isEmpty();
-        if (keyOf(line) == u"globalknownhostsfile" || (usesOwnFiles && keyOf(line) == u"userknownhostsfile"))
-            files += line.split(u' ').mid(1);
-        hasAlias = hasAlias || (usesOwnFiles && keyOf(line) == u"hostkeyalias");
+    QMap<QString, QString> settings;
+    for (const QString &line : QString::fromLocal8Bit(output).split(u'\n', Qt::SkipEmptyParts)) {
+        QString &value = settings[line.section(u' ', 0, 0).toLower()];
+        value += (value.isEmpty() ? QString() : QStringLiteral("\n")) + line.section(u' ', 1);
     }
-    files.removeAll(QString());
-    return hasAlias || !config.certificateFiles.isEmpty()
-           || std::ranges::any_of(files, [&](const QString &file) { return hasHostAuthority(file, config.endpoint); });
+    return settings;
+}
+
+QString textOfFile(const QString &path)
+{
+    constexpr qint64 limit = qint64{64} * 1024 * 1024;
+    QFile file(path);
+    return QString::fromUtf8(file.open(QIODevice::ReadOnly) ? readWholeFile(file, limit).value_or(QByteArray()) : "");
+}
+
+/// The first group of the pattern in each line that has it.
+QStringList capturedIn(const QString &text, const char *pattern)
+{
+    const QRegularExpression expression(QStringLiteral("(?im)^[ \t]*") + QLatin1String(pattern));
+    QStringList found;
+    for (const QRegularExpressionMatch &match : expression.globalMatch(text))
+        found << match.captured(1).simplified().remove(u'"');
+    return found;
 }
 
 // `ssh -G` prints a ProxyCommand with its tokens as they were written.
@@ -108,7 +70,7 @@ Result<bool> askOpenSsh(const HostAddress &address, const SshOptions &options, c
                         HostConfig &config)
 {
     QByteArrayList arguments = openSshCommand(address, options);
-    arguments << "-G"
+    arguments << "-GN"
               << "--" << address.address.toUtf8();
     ChildProcess program;
     const std::optional<QByteArray> output = program.capture(arguments, patience);
@@ -129,11 +91,36 @@ Result<bool> askOpenSsh(const HostAddress &address, const SshOptions &options, c
             RemoteText::tr("Could not read the SSH configuration for %1 (%2).").arg(address.name, address.address),
             RemoteText::tr("Try `%1 -G %2` in a terminal.").arg(options.sshProgram, address.address), program.said());
     }
-    const QStringList lines = QString::fromLocal8Bit(*output).split(u'\n');
-    for (const QString &line : lines)
-        take(line.trimmed(), config);
-    config.needsOpenSsh = requiresOpenSsh(lines, address, config);
+    config.settings = settingsIn(*output);
+    const QByteArrayList bare{arguments.first(), "-F", "/dev/null", "-G", "host"};
+    const QMap<QString, QString> defaults = settingsIn(ChildProcess().capture(bare, patience).value_or(QByteArray()));
+    for (auto it = config.settings.cbegin(); it != config.settings.cend(); ++it) {
+        if (defaults.value(it.key(), QStringLiteral("none")) != it.value())
+            config.changedKeywords << it.key();
+    }
     return true;
+}
+
+void applySettings(HostConfig &config)
+{
+    const auto value = [&](const char *keyword) {
+        const QString text = config.settings.value(QLatin1String(keyword));
+        return text == u"none" ? QString() : text;
+    };
+    config.endpoint = {config.endpoint.name, value("hostname"), value("port").toInt(), value("user")};
+    for (const QString &file : value("identityfile").split(u'\n', Qt::SkipEmptyParts))
+        config.identityFiles << expandHome(expandedCommand(file, config));
+    if (config.settings.contains(QStringLiteral("identityagent")) && value("identityagent") != u"SSH_AUTH_SOCK")
+        config.agentSocket = expandHome(value("identityagent"));
+    config.jumpHost = expandedCommand(value("proxyjump"), config);
+    config.proxyCommand = value("proxycommand");
+    config.connectLimit = std::chrono::seconds(value("connecttimeout").toInt());
+    config.compress = value("compression") == u"yes";
+    config.knownHostsFiles = pathsOf(config, "userknownhostsfile");
+    static const QRegularExpression loopback(QStringLiteral(R"(\A(localhost|127\.[\d.]+|::1)\z)"));
+    config.acceptsNewKeys =
+        value("stricthostkeychecking") == u"false" || value("stricthostkeychecking") == u"accept-new"
+        || (value("nohostauthenticationforlocalhost") == u"yes" && config.endpoint.address.contains(loopback));
 }
 
 QString optionOf(ssh_session session, ssh_options_e option)
@@ -145,21 +132,46 @@ QString optionOf(ssh_session session, ssh_options_e option)
     return QString::fromLocal8Bit(text.get());
 }
 
-bool mentionsJump(const QString &path)
+/// With the files that it includes, whatever hosts they are for.
+QString configurationText(const QString &path)
 {
-    QFile file(path);
-    return file.open(QIODevice::ReadOnly) && readWholeFile(file).value_or(QByteArray()).toLower().contains("proxyjump");
+    const QDir directory = QFileInfo(path).dir();
+    QString all;
+    QStringList files{path};
+    for (qsizetype i = 0; i < files.size() && i < 1000; ++i) {
+        const QString text = textOfFile(files[i]);
+        all += text + u'\n';
+        for (const QString &name : capturedIn(text, R"(include[ \t=]+(.+))").join(u' ').split(u' ')) {
+            const QFileInfo pattern(directory, expandHome(name));
+            for (const QFileInfo &file : pattern.dir().entryInfoList({pattern.fileName()}, QDir::Files))
+                files << (name.isEmpty() ? QString() : file.filePath());
+        }
+        files.removeDuplicates();
+    }
+    return all;
 }
 
 Result<> askLibssh(const HostAddress &address, const SshOptions &options, HostConfig &config)
 {
     const QString file =
         options.configFile.isEmpty() ? QDir::homePath() + QStringLiteral("/.ssh/config") : options.configFile;
-    if (address.jumpHost.isEmpty() && mentionsJump(file)) {
+    const QString text =
+        configurationText(file)
+        + (options.configFile.isEmpty() ? configurationText(QStringLiteral("/etc/ssh/ssh_config")) : QString());
+    const auto missing = [&](const QString &keyword) {
         return fail(ErrorKind::Usage,
-                    RemoteText::tr("%1 uses jump hosts (ProxyJump), but the required program `%2` was not found.")
-                        .arg(file, options.sshProgram),
+                    RemoteText::tr("The SSH configuration uses %1, but the required program `%2` was not found.")
+                        .arg(keyword, options.sshProgram),
                     RemoteText::tr("Install the OpenSSH client (Debian: openssh-client)."));
+    };
+    if (address.jumpHost.isEmpty() && !capturedIn(textOfFile(file), "(proxyjump)").isEmpty())
+        return missing(QStringLiteral("ProxyJump"));
+    for (const QString &list : capturedIn(text, R"(revokedhostkeys[ \t=]+(?!none\b)(.+))")) {
+        const QString keys = textOfFile(expandHome(list));
+        if (keys.startsWith(u"SSHKRL") || !QFileInfo(expandHome(list)).isReadable())
+            return missing(QStringLiteral("RevokedHostKeys"));
+        for (const QString &key : capturedIn(keys, R"(([^#\s]+[ \t]+\S+))"))
+            config.revokedKeys << key.toUtf8();
     }
     const SessionHandle session(ssh_new());
     ssh_options_set(session.get(), SSH_OPTIONS_HOST, address.address.toUtf8().constData());
@@ -171,11 +183,13 @@ Result<> askLibssh(const HostAddress &address, const SshOptions &options, HostCo
         config.endpoint.port = static_cast<int>(port);
     config.endpoint.user = optionOf(session.get(), SSH_OPTIONS_USER);
     config.proxyCommand = optionOf(session.get(), SSH_OPTIONS_PROXYCOMMAND);
+    const QString known = optionOf(session.get(), SSH_OPTIONS_KNOWNHOSTS);
+    config.knownHostsFiles = {expandHome(known.isEmpty() ? QStringLiteral("~/.ssh/known_hosts") : known)};
     for (const char *name : {"id_ed25519", "id_ecdsa", "id_rsa"})
         config.identityFiles << QDir::homePath() + QStringLiteral("/.ssh/") + QLatin1String(name);
     const QString identity = optionOf(session.get(), SSH_OPTIONS_IDENTITY);
     if (!identity.isEmpty() && !identity.startsWith(QLatin1Char('%')) && !config.identityFiles.contains(identity))
-        config.identityFiles.prepend(identity);
+        config.identityFiles.prepend(expandedCommand(identity, config));
     return {};
 }
 
@@ -201,6 +215,15 @@ QByteArrayList openSshCommand(const HostAddress &address, const SshOptions &opti
     return arguments;
 }
 
+QStringList pathsOf(const HostConfig &config, const char *keyword)
+{
+    static const QRegularExpression separator(QStringLiteral(" (?=[/~])")); // ssh does not quote a path with spaces
+    QStringList paths = config.settings.value(QLatin1String(keyword)).split(separator, Qt::SkipEmptyParts);
+    paths.removeAll(u"none");
+    std::ranges::transform(paths, paths.begin(), expandHome);
+    return paths;
+}
+
 Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &options, const Patience &patience)
 {
     if (address.address.isEmpty() || address.address.startsWith(QLatin1Char('-'))
@@ -212,13 +235,14 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
     HostConfig config;
     config.alias = address.address;
     config.endpoint = {address.name, address.address, 22, {}};
+    config.agentSocket = qEnvironmentVariable("SSH_AUTH_SOCK");
     const Result<bool> answered = askOpenSsh(address, options, patience, config);
     if (!answered)
         return fail(answered.error());
-    if (!*answered) {
-        if (const Result<> read = askLibssh(address, options, config); !read)
-            return fail(read.error());
-    }
+    if (*answered)
+        applySettings(config);
+    else if (const Result<> read = askLibssh(address, options, config); !read)
+        return fail(read.error());
     // What the project says is stronger than the configuration, as on a command line.
     if (address.port > 0)
         config.endpoint.port = address.port;
@@ -231,12 +255,19 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
         config.proxyCommand.clear();
     }
     config.knownHostsFile = expandHome(address.knownHostsFile);
-    config.compress = address.compress;
+    if (!config.knownHostsFile.isEmpty())
+        config.knownHostsFiles = {config.knownHostsFile};
+    config.knownHostsFiles +=
+        *answered ? pathsOf(config, "globalknownhostsfile") : QStringList{QStringLiteral("/etc/ssh/ssh_known_hosts")};
+    for (const QString &file : std::as_const(config.knownHostsFiles)) {
+        const QString text = textOfFile(file);
+        for (const QString &key : capturedIn(text, R"(@revoked[ \t]+\S+[ \t]+(\S+[ \t]+\S+))"))
+            config.revokedKeys << key.toUtf8();
+        config.isListed = config.isListed || (u'\n' + text).contains(u'\n' + config.endpoint.knownName() + u' ');
+        config.hasNegatedHosts = config.hasNegatedHosts || !capturedIn(text, R"(([^#\s]*!))").isEmpty();
+    }
+    config.compress = config.compress || address.compress;
     config.proxyCommand = expandedCommand(config.proxyCommand, config);
-    for (QString &file : config.certificateFiles)
-        file = expandedCommand(file, config);
-    for (QString &file : config.identityFiles)
-        file = address.keyFile.isEmpty() ? expandedCommand(file, config) : file;
     // A ProxyCommand may have to start a session with a cloud service first.
     config.connectLimit = std::max(config.connectLimit, options.connectLimit * (config.proxyCommand.isEmpty() ? 1 : 4));
     return config;

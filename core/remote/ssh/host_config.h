@@ -4,6 +4,7 @@
 #include "core/remote/ssh/patience.h"
 #include "core/remote/ssh/ssh_transport.h"
 
+#include <QMap>
 #include <QStringList>
 
 namespace howdah::ssh {
@@ -11,18 +12,24 @@ namespace howdah::ssh {
 /// What ~/.ssh/config makes of a host.
 struct HostConfig {
     Endpoint endpoint;
-    QString alias;             ///< as asked for: what sections of the configuration are matched with
-    QStringList identityFiles; ///< in the order to try
-    QString identityAgent;     ///< "" = SSH_AUTH_SOCK, "none" = no agent, else a socket
-    QString jumpHost;          ///< `[user@]host[:port]`, several joined with commas
-    QString proxyCommand;      ///< ready for /bin/sh
-    QString knownHostsFile;    ///< where an accepted key is written; "" = as libssh finds it
+    QString alias; ///< as asked for: what sections of the configuration are matched with
+    /// From `ssh -G`, with a line for each value of a keyword; empty without that program.
+    QMap<QString, QString> settings;
+    QStringList changedKeywords;  ///< those that differ from OpenSSH's built-in defaults
+    QStringList identityFiles;    ///< in the order to try
+    QString agentSocket;          ///< "" = no agent
+    QString jumpHost;             ///< `[user@]host[:port]`, several joined with commas
+    QString proxyCommand;         ///< ready for /bin/sh
+    QString knownHostsFile;       ///< replaces the user's files; "" = none
+    QStringList knownHostsFiles;  ///< all that apply; an accepted key is written to the first
+    QByteArrayList revokedKeys;   ///< "TYPE BASE64". A key that is revoked for one host is accepted from none
+    bool hasNegatedHosts = false; ///< in a known hosts file; libssh ignores the negation
+    bool isListed = false;        ///< a known hosts file has a line for the host, even if libssh cannot read it
+    bool acceptsNewKeys = false;
     bool compress = false;
     std::chrono::milliseconds connectLimit{0}; ///< longer with a ProxyCommand or a ConnectTimeout
-    QStringList certificateFiles;              ///< CertificateFile
-    QString controlPath;                       ///< of the user's own shared connections; "" = none
-    /// The host's configuration needs what libssh lacks: host certificates, CertificateFile or HostKeyAlias.
-    bool needsOpenSsh = false;
+
+    [[nodiscard]] bool hasOpenSsh() const { return !settings.isEmpty(); }
 };
 
 /// OpenSSH's own client answers (`ssh -G`), so that Match, Include and tokens mean what they mean there, and because
@@ -32,5 +39,8 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
 
 /// The OpenSSH client with the options that say where to connect, and as whom. The destination is not included.
 [[nodiscard]] QByteArrayList openSshCommand(const HostAddress &address, const SshOptions &options);
+
+/// The value of a keyword that has several paths on one line.
+[[nodiscard]] QStringList pathsOf(const HostConfig &config, const char *keyword);
 
 } // namespace howdah::ssh

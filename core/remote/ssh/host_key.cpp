@@ -1,7 +1,6 @@
 #include "core/remote/ssh/host_key.h"
 
 #include "core/base/unfinished_line.h"
-#include "core/base/whole_file.h"
 #include "core/remote/remote_text.h"
 
 #include <QDir>
@@ -39,40 +38,6 @@ Result<OfferedKey> offeredKey(const Session &session)
                       QByteArray(text.get())};
 }
 
-/// libssh passes over the lines that begin with @revoked. A key that is revoked for one host is not taken from any.
-Result<bool> isRevoked(const OfferedKey &key, const QString &path)
-{
-    constexpr qint64 knownHostsLimit = qint64{64} * 1024 * 1024;
-    QFile file(path);
-    if (key.text.isEmpty() || !file.open(QIODevice::ReadOnly))
-        return false;
-    const Result<QByteArray> content = readWholeFile(file, knownHostsLimit);
-    if (!content)
-        return fail(content.error());
-    const QList<QByteArray> lines = content->split('\n');
-    return std::any_of(lines.begin(), lines.end(), [&](const QByteArray &line) {
-        const QList<QByteArray> words = line.simplified().split(' ');
-        return words.first() == "@revoked" && words.contains(key.text);
-    });
-}
-
-QString knownHostsFile(const Session &session, const HostConfig &config)
-{
-    if (!config.knownHostsFile.isEmpty())
-        return config.knownHostsFile;
-    char *value = nullptr;
-    if (ssh_options_get(session.raw(), SSH_OPTIONS_KNOWNHOSTS, &value) == SSH_OK) {
-        const TextHandle text(value);
-        return QFile::decodeName(text.get());
-    }
-    return QDir::homePath() + QStringLiteral("/.ssh/known_hosts");
-}
-
-QString knownName(const Endpoint &endpoint)
-{
-    return endpoint.port == 22 ? endpoint.address : QStringLiteral("[%1]:%2").arg(endpoint.address).arg(endpoint.port);
-}
-
 // libssh's own writer appends to a last line that lacks its newline, and so spoils two keys.
 Result<> remember(const Session &session, const QString &path)
 {
@@ -107,7 +72,7 @@ tl::unexpected<Error> changed(const Session &session, const OfferedKey &key, con
                 RemoteText::tr("Either the host was reinstalled, or this is a man-in-the-middle attack. On the host's "
                                "console, run `ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub`. Only if it prints the "
                                "new fingerprint, remove the old key: `ssh-keygen -f %1 -R '%2'`.")
-                    .arg(file, knownName(session.endpoint())));
+                    .arg(file, session.endpoint().knownName()));
 }
 
 } // namespace
@@ -118,18 +83,17 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
     const Result<OfferedKey> key = offeredKey(session);
     if (!key)
         return fail(key.error());
-    const QString file = knownHostsFile(session, config);
-    for (const QString &source : {file, QStringLiteral("/etc/ssh/ssh_known_hosts")}) {
-        const Result<bool> revoked = isRevoked(*key, source);
-        if (!revoked)
-            return fail(revoked.error());
-        if (*revoked)
-            return fail(ErrorKind::KeyChanged,
-                        RemoteText::tr("%1 presented a host key that is marked as revoked in %2: %3 %4.")
-                            .arg(session.endpoint().addressText(), source, key->type, key->fingerprint),
-                        RemoteText::tr("The key may be compromised. Generate new host keys (remove the old ones, then "
-                                       "run `ssh-keygen -A`), or find out why the key was revoked."));
-    }
+    const QString file = config.knownHostsFiles.value(0);
+    if (std::ranges::any_of(config.revokedKeys, [&](const QByteArray &line) { return line.endsWith(' ' + key->text); }))
+        return fail(ErrorKind::KeyChanged,
+                    RemoteText::tr("%1 presented a host key that is marked as revoked: %2 %3.")
+                        .arg(session.endpoint().addressText(), key->type, key->fingerprint),
+                    RemoteText::tr("The key may be compromised. Generate new host keys (remove the old ones, then "
+                                   "run `ssh-keygen -A`), or find out why the key was revoked."));
+    // If libssh has read "StrictHostKeyChecking no" itself, it calls every key known, also a changed one.
+    const bool acceptsNew = config.acceptsNewKeys || ssh_session_is_known_server(session.raw()) == SSH_KNOWN_HOSTS_OK;
+    const int strict = 1;
+    ssh_options_set(session.raw(), SSH_OPTIONS_STRICTHOSTKEYCHECK, &strict);
     ssh_known_hosts_e known = ssh_session_is_known_server(session.raw());
     if (known == SSH_KNOWN_HOSTS_UNKNOWN || known == SSH_KNOWN_HOSTS_NOT_FOUND) {
         const std::lock_guard lock(questions);
@@ -137,7 +101,11 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
         known = ssh_session_is_known_server(session.raw());
         if (known == SSH_KNOWN_HOSTS_UNKNOWN || known == SSH_KNOWN_HOSTS_NOT_FOUND) {
             const Endpoint &endpoint = session.endpoint();
-            if (interaction.acceptHostKey({endpoint.name, knownName(endpoint), key->type, key->fingerprint}, stop))
+            if (acceptsNew && !config.isListed) {
+                (void)remember(session, file); // ssh also continues if the file is not writable
+                return {};
+            }
+            if (interaction.acceptHostKey({endpoint.name, endpoint.knownName(), key->type, key->fingerprint}, stop))
                 return remember(session, file);
             if (stop.stop_requested())
                 return stopped(endpoint);

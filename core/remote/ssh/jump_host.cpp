@@ -89,10 +89,8 @@ Result<QByteArrayList> JumpHosts::reach(const QString &jumpHosts, const HostAddr
             readHostConfig(hop, context_.options, Patience(stop, context_.options.connectLimit));
         if (!config)
             return fail(config.error());
-        const QByteArrayList usersOwn = controlClient(context_.options, config->controlPath);
-        if (!config->controlPath.isEmpty() && isMasterRunning(usersOwn, stop))
-            client = usersOwn;
-        else
+        client = usersOwnClient(*config, context_.options, stop);
+        if (client.isEmpty())
             chain.emplace_back(hop, *config);
         rest = config->jumpHost;
     }

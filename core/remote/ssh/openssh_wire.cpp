@@ -17,7 +17,8 @@ Result<> OpenSshWire::start(const QByteArray &commandLine, const QString &shown,
         streams_.at(i).reset(ends[0]);
         theirs.at(i).reset(ends[1]);
     }
-    const QByteArrayList command = master_.client() + QByteArrayList{"-T", "--", "host", commandLine};
+    const QByteArrayList command =
+        master_.client() + QByteArrayList{"-T", "--", "host", master_.commandPrefix() + commandLine};
     if (!process_.start(command, theirs[0].get(), theirs[1].get(), theirs[2].get()).isEmpty())
         return notConnected(master_.endpoint(), shown);
     return {};
@@ -34,6 +35,8 @@ void OpenSshWire::receive(Descriptor &from, Stream stream)
 {
     QByteArray bytes(qsizetype{64} * 1024, Qt::Uninitialized);
     const qsizetype size = recv(from.get(), bytes.data(), bytes.size(), MSG_DONTWAIT);
+    if (size > 0 && stream == Stream::Err && bytes.first(size).contains("Session open refused by peer"))
+        wasRefused_ = true;
     if (size > 0)
         arrived.emplace_back(stream, bytes.first(size));
     else if (size == 0 || (errno != EAGAIN && errno != EINTR))
@@ -53,6 +56,10 @@ bool OpenSshWire::pump(const Patience &patience, std::chrono::milliseconds time)
     if (polled[3].revents != 0)
         receive(streams_[2], Stream::Err);
     const std::optional<int> code = isDrained ? process_.status() : std::nullopt;
+    if (code == 255 && wasRefused_) // after a reconnect, Howdah has a connection with free sessions
+        master_.markLost();
+    if (!isDrained && polled[2].revents == 0 && polled[3].revents == 0 && !master_.alive())
+        return false;
     if (code == 255 && !master_.responds()) // ssh's own failures have that code too
         return false;
     status = code;

@@ -26,6 +26,7 @@ private:
     ChildProcess process_;
     std::array<Descriptor, 3> streams_; ///< our ends of stdin, stdout and stderr
     bool isInputFull_ = false;
+    bool wasRefused_ = false; ///< by MaxSessions
 };
 
 } // namespace howdah::ssh

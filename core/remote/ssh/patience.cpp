@@ -43,8 +43,6 @@ void Patience::wait(int fd, bool forReading, bool forWriting, std::chrono::milli
         polled[1].events |= POLLOUT;
     const auto time = std::min(slice, left());
     poll(polled, 2, static_cast<int>(time.count()));
-    if (serve_)
-        serve_();
 }
 
 } // namespace howdah::ssh

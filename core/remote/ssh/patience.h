@@ -27,9 +27,6 @@ public:
     /// The time that a person needs for an answer is not counted.
     void extend(std::chrono::milliseconds time) { deadline_ += time; }
 
-    /// Called after every wait(), to answer the prompts of a program that the operation depends on.
-    void afterEachWait(std::function<void()> serve) { serve_ = std::move(serve); }
-
     /// Waits until fd is ready, the deadline, a stop, or at most `slice`. fd = -1 only waits.
     void wait(int fd, bool forReading, bool forWriting, std::chrono::milliseconds slice) const;
     void pause(std::chrono::milliseconds time) const { wait(-1, false, false, time); }
@@ -41,7 +38,6 @@ private:
     std::chrono::milliseconds limit_;
     Clock::time_point deadline_;
     int wake_[2] = {-1, -1};
-    std::function<void()> serve_;
     std::optional<std::stop_callback<std::function<void()>>> onStop_; // last: its callback uses the pipe
 };
 

@@ -6,6 +6,7 @@
 #include <QFile>
 
 #include <algorithm>
+#include <array>
 #include <poll.h>
 #include <unistd.h>
 
@@ -21,27 +22,36 @@ int ignoreWake(socket_t, int, void *)
     return 0;
 }
 
-void setOptions(ssh_session session, int fd, const HostConfig &config, const SshOptions &options)
+/// False if libssh has none of the configured algorithms of some kind.
+bool setOptions(ssh_session session, const HostConfig &config, const SshOptions &options)
 {
     const int off = 0;
     const int on = 1;
-    // Algorithms and the like come from the configuration; the rest is overruled by what readHostConfig() found.
     ssh_options_set(session, SSH_OPTIONS_PROCESS_CONFIG, &off);
-    ssh_options_set(session, SSH_OPTIONS_HOST, config.alias.toUtf8().constData());
-    ssh_options_parse_config(session, options.configFile.isEmpty() ? nullptr
-                                                                   : QFile::encodeName(options.configFile).constData());
+    if (!config.hasOpenSsh()) { // for its algorithms; the rest is overruled by what readHostConfig() found
+        ssh_options_set(session, SSH_OPTIONS_HOST, config.alias.toUtf8().constData());
+        ssh_options_parse_config(
+            session, options.configFile.isEmpty() ? nullptr : QFile::encodeName(options.configFile).constData());
+    }
     const auto port = static_cast<unsigned int>(config.endpoint.port);
     ssh_options_set(session, SSH_OPTIONS_HOST, config.endpoint.address.toUtf8().constData());
     ssh_options_set(session, SSH_OPTIONS_PORT, &port);
     ssh_options_set(session, SSH_OPTIONS_USER, config.endpoint.user.toUtf8().constData());
     ssh_options_set(session, SSH_OPTIONS_NODELAY, &on);
-    if (!config.knownHostsFile.isEmpty())
-        ssh_options_set(session, SSH_OPTIONS_KNOWNHOSTS, QFile::encodeName(config.knownHostsFile).constData());
-    if (!config.identityAgent.isEmpty())
-        ssh_options_set(session, SSH_OPTIONS_IDENTITY_AGENT, QFile::encodeName(config.identityAgent).constData());
+    ssh_options_set(session, SSH_OPTIONS_KNOWNHOSTS, QFile::encodeName(config.knownHostsFiles.value(0)).constData());
     if (config.compress)
         ssh_options_set(session, SSH_OPTIONS_COMPRESSION, "zlib@openssh.com,none");
-    ssh_options_set(session, SSH_OPTIONS_FD, &fd);
+    static constexpr std::array<std::pair<const char *, ssh_options_e>, 5> algorithms{
+        {{"ciphers", SSH_OPTIONS_CIPHERS_C_S},
+         {"ciphers", SSH_OPTIONS_CIPHERS_S_C},
+         {"macs", SSH_OPTIONS_HMAC_C_S},
+         {"macs", SSH_OPTIONS_HMAC_S_C},
+         {"kexalgorithms", SSH_OPTIONS_KEY_EXCHANGE}}};
+    return std::ranges::all_of(algorithms, [&](const auto &kind) {
+        const QLatin1String keyword(kind.first);
+        return !config.changedKeywords.contains(keyword)
+               || ssh_options_set(session, kind.second, config.settings.value(keyword).toUtf8().constData()) == SSH_OK;
+    });
 }
 
 } // namespace
@@ -55,7 +65,17 @@ Result<std::unique_ptr<Session>> Session::open(int fd, const HostConfig &config,
         return fail(ErrorKind::Connect,
                     RemoteText::tr("Could not create a libssh session for %1.").arg(config.endpoint.text()));
     }
-    setOptions(handle.get(), fd, config, options);
+    const auto failedHandshake = [&](const QString &evidence) {
+        return fail(
+            Error{ErrorKind::Connect, RemoteText::tr("The SSH handshake with %1 failed.").arg(config.endpoint.text()),
+                  RemoteText::tr("Compare the algorithms that the host's sshd_config and your ~/.ssh/config allow."),
+                  evidence, handshakeCode});
+    };
+    if (!setOptions(handle.get(), config, options)) {
+        close(fd);
+        return failedHandshake(QString::fromUtf8(ssh_get_error(handle.get())));
+    }
+    ssh_options_set(handle.get(), SSH_OPTIONS_FD, &fd);
     ssh_set_blocking(handle.get(), 0);
     std::unique_ptr<Session> session(new Session(std::move(handle), config.endpoint));
     const int code = session->drive(SSH_AGAIN, patience, [&] { return ssh_connect(session->raw()); });
@@ -63,14 +83,12 @@ Result<std::unique_ptr<Session>> Session::open(int fd, const HostConfig &config,
         return session;
     if (patience.stopped())
         return stopped(config.endpoint);
-    if (code == SSH_AGAIN)
+    if (code == SSH_AGAIN && patience.expired())
         return noAnswer(config.endpoint, patience.limit());
     // A peer that ended the connection before its banner can be tried again, one that speaks another SSH cannot.
     if (ssh_get_serverbanner(session->raw()) == nullptr)
         return closedEarly(config.endpoint, session->lastError());
-    return fail(ErrorKind::Connect, RemoteText::tr("The SSH handshake with %1 failed.").arg(config.endpoint.text()),
-                RemoteText::tr("Compare the algorithms that the host's sshd_config and your ~/.ssh/config allow."),
-                session->lastError());
+    return failedHandshake(session->lastError());
 }
 
 Session::~Session()
@@ -90,8 +108,7 @@ std::unique_ptr<Wire> Session::newWire()
 
 bool Session::alive()
 {
-    return ssh_is_connected(session_.get()) != 0
-           && (ssh_get_status(session_.get()) & (SSH_CLOSED | SSH_CLOSED_ERROR)) == 0;
+    return ssh_is_connected(session_.get()) != 0 && !isClosed();
 }
 
 QString Session::lastError() const

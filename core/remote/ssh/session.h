@@ -10,6 +10,9 @@ namespace howdah::ssh {
 /// Non-blocking inside, so that a stop ends every wait.
 class Session final : public Link {
 public:
+    /// Marks an error after the server has answered. It is not for users.
+    static constexpr QLatin1String handshakeCode{"ssh-handshake"};
+
     /// Takes over the descriptor, also when it fails. Errors: Connect, Timeout, Cancelled.
     static Result<std::unique_ptr<Session>> open(int fd, const HostConfig &config, const SshOptions &options,
                                                  const Patience &patience);
@@ -24,11 +27,11 @@ public:
     [[nodiscard]] QString lastError() const;
 
     /// Repeats a libssh call for as long as it answers `again` (SSH_AGAIN, SSH_AUTH_AGAIN); that value comes out when
-    /// the patience is over.
+    /// the patience is over, or the peer has disconnected.
     template <typename Call> int drive(int again, const Patience &patience, Call call)
     {
         int code = call();
-        while (code == again && !patience.over()) {
+        while (code == again && !patience.over() && !isClosed()) {
             waitForPeer(patience);
             code = call();
         }
@@ -41,6 +44,10 @@ public:
 
 private:
     Session(SessionHandle session, Endpoint endpoint) : session_(std::move(session)), endpoint_(std::move(endpoint)) {}
+    [[nodiscard]] bool isClosed() const
+    {
+        return (ssh_get_status(session_.get()) & (SSH_CLOSED | SSH_CLOSED_ERROR)) != 0;
+    }
     void waitForPeer(const Patience &patience) const;
 
     SessionHandle session_;

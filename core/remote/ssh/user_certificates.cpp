@@ -1,5 +1,6 @@
 #include "core/remote/ssh/user_certificates.h"
 
+#include "core/base/home_path.h"
 #include "core/base/moment.h"
 #include "core/remote/remote_text.h"
 #include "core/remote/ssh/child_process.h"
@@ -10,15 +11,13 @@ namespace howdah::ssh {
 
 std::optional<Error> invalidUserCertificate(const HostConfig &config, const std::stop_token &stop)
 {
-    QByteArrayList arguments{"env", "TZ=UTC"};
-    if (!config.identityAgent.isEmpty())
-        arguments << "SSH_AUTH_SOCK=" + QFile::encodeName(config.identityAgent);
+    QByteArrayList arguments{"env", "TZ=UTC", "SSH_AUTH_SOCK=" + QFile::encodeName(config.agentSocket)};
     arguments << "/bin/sh"
               << "-c"
               << R"({ cat -- "$@" </dev/null; ssh-add -L; } | grep -e -cert-v | ssh-keygen -L -f -)"
               << "sh";
-    for (const QString &file : config.certificateFiles)
-        arguments << QFile::encodeName(file);
+    for (const QString &file : config.settings.value(QStringLiteral("certificatefile")).split(u'\n'))
+        arguments << QFile::encodeName(expandHome(file));
     for (const QString &file : config.identityFiles)
         arguments << QFile::encodeName(file + QStringLiteral("-cert.pub"));
     ChildProcess program;

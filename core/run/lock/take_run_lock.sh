@@ -16,7 +16,7 @@ read_record
 if ! flock -n 9; then
     if [ -n "$theirs" ] && { [ "$theirs" = "$token" ] || [ "$theirs" = "$dead" ]; }; then
         kill "$keeper" 2>/dev/null || :
-        [ "$their_sshd" = "$sshd" ] || kill "$their_sshd" 2>/dev/null || :
+        [ "$their_sshd" = "$connection" ] || kill "$their_sshd" 2>/dev/null || :
     fi
     # A connection that has just ended needs a moment to be seen.
     if ! flock -w 1 9; then
@@ -27,11 +27,11 @@ if ! flock -n 9; then
 fi
 
 # Holds the lock by the descriptor that it inherits.
-setsid tail -s 0.1 --pid="$sshd" -f /dev/null </dev/null >/dev/null 2>&1 8>&- &
+setsid tail -s 0.1 --pid="$connection" -f /dev/null </dev/null >/dev/null 2>&1 8>&- &
 keeper=$!
 echo taken
 [ -z "$theirs" ] || [ "$theirs" = "$token" ] || [ ! -f "$record" ] || cat "$record"
-printf '%s\n' "$token" "$keeper" "$sshd" "$(date -u +%FT%TZ)" "$@" >"$record.new"
+printf '%s\n' "$token" "$keeper" "$connection" "$(date -u +%FT%TZ)" "$@" >"$record.new"
 mv "$record.new" "$record"
 # While the keeper exists and this lease is recent, the member check fences nothing and `status` names the run. Traffic on the
 # connection renews the lease.

@@ -6,6 +6,7 @@ With SECRETS, the secrets go into that plain file and the journey ends after the
 """
 
 import json
+import os
 import pathlib
 import subprocess
 import sys
@@ -46,7 +47,7 @@ class Journey:
         p.click(p.find(BUTTON, "New cluster…", exact=False))  # without a window manager, only a click activates the window
         p.write("Cluster name", "journey")
         p.write("SSH user", self.ssh["user"])
-        p.write("SSH key file", self.ssh["key"])
+        p.write("SSH key file", os.environ.get("HOWDAH_JOURNEY_KEY", self.ssh["key"]))
         p.focus(p.find(FIELD, "Address of pg1"))
         for name in ("pg1", "pg2", "pg3", "lb1"):
             p.type(self.hosts[name] + "\n")  # Enter moves to the next address

@@ -7,6 +7,7 @@
 #include <gtest/gtest.h>
 
 #include <QFile>
+#include <QStringEncoder>
 #include <QTemporaryDir>
 
 namespace howdah::test::company_ca_test {
@@ -77,6 +78,21 @@ TEST_F(CompanyCa, OneWrongNameKeyDateOrChainRefusesTheImport)
     EXPECT_EQ(secrets(), before);
     EXPECT_EQ(import(signAll(root)), "");
     EXPECT_EQ(import(signAll(root).mid(1)), "") << "a renewal needs no issuers";
+}
+
+TEST_F(CompanyCa, JoinedUtf16FilesWithAnOldAndARenewedRootAreImported)
+{
+    const Identity root = authority("Example");
+    const Identity old = makeAuthority({"Example", {}, now_.addDays(-100), 101}, root.key).value();
+    QByteArray joined = old.certificate.trimmed();
+    for (const QString &name : signAll(root)) {
+        QFile part(name);
+        ASSERT_TRUE(part.open(QIODevice::ReadOnly));
+        QStringEncoder utf16(QStringEncoder::Utf16LE, QStringEncoder::Flag::WriteBom);
+        joined += QByteArray(utf16(QString::fromLatin1(part.readAll().trimmed())));
+    }
+    ASSERT_EQ(import({file(joined)}), "");
+    EXPECT_EQ(certificatesIn(companyIdentity(secrets(), "pg1").certificate).last(), root.certificate);
 }
 
 TEST_F(CompanyCa, AMissingCertificateBlocksThePlan)

@@ -188,6 +188,7 @@ TEST_F(SshAuthorityTest, anExpiredHostCertificateIsNeverOfferedForAcceptance)
     interaction->accepts = true;
     certifyHost("127.0.0.1", "-2d:-1d");
     EXPECT_EQ(codeOf(connect(sshd().address())), "ssh-certificate");
+    EXPECT_EQ(codeOf(connect(sshd().address(), sshd().options({"StrictHostKeyChecking no"}))), "ssh-certificate");
     EXPECT_TRUE(interaction->hostKeys.empty());
 }
 

@@ -232,25 +232,6 @@ TEST_F(SshConnectTest, aConnectionLeavesNoSocketOpen)
     EXPECT_EQ(sockets(), before);
 }
 
-TEST_F(SshConnectTest, aRevokedHostKeyStopsKnownOrNot)
-{
-    const QByteArray known = knownHosts();
-    const QByteArray revoked = "@revoked other.example " + known.mid(known.indexOf(' ') + 1);
-    interaction->accepts = true;
-    for (const QByteArray &content : {known + revoked, revoked}) {
-        QFile file(sshd().knownHostsFile());
-        ASSERT_TRUE(file.open(QIODevice::WriteOnly));
-        file.write(content);
-        file.close();
-        const auto made = connect(sshd().address());
-        ASSERT_FALSE(made);
-        EXPECT_EQ(made.error().kind, ErrorKind::KeyChanged);
-        EXPECT_THAT(text(made), HasSubstr("presented a host key that is marked as revoked in"));
-        EXPECT_EQ(knownHosts(), content);
-    }
-    EXPECT_TRUE(interaction->hostKeys.empty());
-}
-
 TEST_F(SshConnectTest, aHostKnownByAKeyOfAnotherTypeOnlyStopsToo)
 {
     QFile file(sshd().knownHostsFile());

@@ -29,7 +29,7 @@ TEST(Promises, ErrorCodesInUse)
              files.hasNext();)
             codes << captures(QString::fromUtf8(contentOf(files.next())), call);
     }
-    codes << ErrorCode::loginRefused << ErrorCode::sshCertificate;
+    codes << ErrorCode::loginRefused << ErrorCode::sshCertificate << "ssh-too-many-keys";
     for (const FailurePattern &pattern : failurePatterns())
         codes << pattern.code;
     expectWords("error.code", codes);
