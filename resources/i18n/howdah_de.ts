@@ -15340,10 +15340,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1 hat die Verbindung während der Authentifizierung von Benutzer %2 geschlossen. Versucht: %3.</translation>
     </message>
     <message>
-        <source>This often means that too many keys were offered (MaxAuthTries): set the correct key in the project. PAM, or a host that is still booting, can also cause it: check `journalctl -u ssh` on the host.</source>
-        <translation>Oft wurden dann zu viele Schlüssel angeboten (MaxAuthTries): Geben Sie den richtigen Schlüssel im Projekt an. Auch PAM oder ein noch startender Host kann die Ursache sein: Prüfen Sie `journalctl -u ssh` auf dem Host.</translation>
-    </message>
-    <message>
         <source>jump host %1</source>
         <translation>Jump-Host %1</translation>
     </message>
@@ -15436,10 +15432,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Versuchen Sie `%1 -G %2` in einem Terminal.</translation>
     </message>
     <message>
-        <source>%1 uses jump hosts (ProxyJump), but the required program `%2` was not found.</source>
-        <translation>%1 verwendet Jump-Hosts (ProxyJump), aber das erforderliche Programm `%2` wurde nicht gefunden.</translation>
-    </message>
-    <message>
         <source>Install the OpenSSH client (Debian: openssh-client).</source>
         <translation>Installieren Sie den OpenSSH-Client (Debian: openssh-client).</translation>
     </message>
@@ -15466,10 +15458,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>The host key of %1 does not match the one in %2. The host now presents %3 %4.</source>
         <translation>Der Host-Schlüssel von %1 stimmt nicht mit dem in %2 überein. Der Host übermittelt jetzt %3 %4.</translation>
-    </message>
-    <message>
-        <source>%1 presented a host key that is marked as revoked in %2: %3 %4.</source>
-        <translation>%1 hat einen Host-Schlüssel übermittelt, der in %2 als widerrufen markiert ist: %3 %4.</translation>
     </message>
     <message>
         <source>The key may be compromised. Generate new host keys (remove the old ones, then run `ssh-keygen -A`), or find out why the key was revoked.</source>
@@ -15730,6 +15718,90 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Get a new certificate from your SSH CA, then try again.</source>
         <translation>Holen Sie ein neues Zertifikat von Ihrer SSH-CA und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>PAM, or a host that is still booting, can cause this. Check `journalctl -u ssh` on the host.</source>
+        <translation>Ursache kann PAM sein oder ein Host, der noch startet. Prüfen Sie `journalctl -u ssh` auf dem Host.</translation>
+    </message>
+    <message>
+        <source>a known hosts file excludes hosts with &quot;!&quot;</source>
+        <translation>eine known_hosts-Datei schließt Hosts mit „!“ aus</translation>
+    </message>
+    <message>
+        <source>libssh does not read the host&apos;s entry in %1</source>
+        <translation>libssh liest den Eintrag des Hosts in %1 nicht</translation>
+    </message>
+    <message>
+        <source>the SSH configuration sets %1</source>
+        <translation>die SSH-Konfiguration setzt %1</translation>
+    </message>
+    <message>
+        <source>the host is behind a jump host</source>
+        <translation>der Host liegt hinter einem Jump-Host</translation>
+    </message>
+    <message>
+        <source>the key %1 has a certificate</source>
+        <translation>der Schlüssel %1 hat ein Zertifikat</translation>
+    </message>
+    <message>
+        <source>libssh cannot use the key %1</source>
+        <translation>libssh kann den Schlüssel %1 nicht verwenden</translation>
+    </message>
+    <message>
+        <source>you have a Kerberos ticket</source>
+        <translation>Sie haben ein Kerberos-Ticket</translation>
+    </message>
+    <message>
+        <source>the keys are in an SSH agent</source>
+        <translation>die Schlüssel liegen in einem SSH-Agenten</translation>
+    </message>
+    <message>
+        <source>you have an open connection to the host</source>
+        <translation>Sie haben eine offene Verbindung zum Host</translation>
+    </message>
+    <message>
+        <source>nothing requires OpenSSH</source>
+        <translation>nichts erfordert OpenSSH</translation>
+    </message>
+    <message>
+        <source>the OpenSSH client is not installed</source>
+        <translation>der OpenSSH-Client ist nicht installiert</translation>
+    </message>
+    <message>
+        <source>libssh has no login method that the host accepts</source>
+        <translation>libssh hat kein Anmeldeverfahren, das der Host akzeptiert</translation>
+    </message>
+    <message>
+        <source>libssh shares no algorithm with the host</source>
+        <translation>libssh hat keinen Algorithmus mit dem Host gemeinsam</translation>
+    </message>
+    <message>
+        <source>%1 refused the login, because too many keys were offered (MaxAuthTries).</source>
+        <translation>%1 hat die Anmeldung abgelehnt, weil zu viele Schlüssel angeboten wurden (MaxAuthTries).</translation>
+    </message>
+    <message>
+        <source>Set the correct key in the project, or set IdentityFile and `IdentitiesOnly yes` for the host in ~/.ssh/config.</source>
+        <translation>Geben Sie den richtigen Schlüssel im Projekt an, oder setzen Sie IdentityFile und `IdentitiesOnly yes` für den Host in ~/.ssh/config.</translation>
+    </message>
+    <message>
+        <source>The SSH configuration uses %1, but the required program `%2` was not found.</source>
+        <translation>Die SSH-Konfiguration verwendet %1, aber das benötigte Programm `%2` wurde nicht gefunden.</translation>
+    </message>
+    <message>
+        <source>%1 presented a host key that is marked as revoked: %2 %3.</source>
+        <translation>%1 hat einen Host-Schlüssel vorgelegt, der als widerrufen markiert ist: %2 %3.</translation>
+    </message>
+    <message>
+        <source>Could not log in to %1: the key %2 needs a passphrase, but prompts are disabled.</source>
+        <translation>Anmeldung an %1 nicht möglich: Der Schlüssel %2 benötigt eine Passphrase, aber Abfragen sind deaktiviert.</translation>
+    </message>
+    <message>
+        <source>Allow prompts, or load the key with ssh-add.</source>
+        <translation>Erlauben Sie Abfragen, oder laden Sie den Schlüssel mit ssh-add.</translation>
+    </message>
+    <message>
+        <source>Check whether your SSH agent or security key is waiting for a confirmation.</source>
+        <translation>Prüfen Sie, ob Ihr SSH-Agent oder Sicherheitsschlüssel auf eine Bestätigung wartet.</translation>
     </message>
 </context>
 <context>
