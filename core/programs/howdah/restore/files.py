@@ -19,8 +19,8 @@ from howdah.server.resources import processes
 from howdah.server.settings import ISOLATION
 from howdah.server.space import SpaceWatch
 
-MISSING_FILE = 55
-DAMAGE_CODES = (26, 29, MISSING_FILE, 95)  # pgBackRest: checksum, format, missing file, decryption
+BAD_FORMAT, MISSING_FILE = 29, 55
+DAMAGE_CODES = (26, BAD_FORMAT, MISSING_FILE, 95)  # pgBackRest: checksum, format, missing file, decryption
 
 
 def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
@@ -39,7 +39,7 @@ def run_watched(argv: List[str], directories: List[str], total: int = 0, **optio
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True,
                                **options)
     watch = SpaceWatch(directories, lambda: os.killpg(process.pid, signal.SIGKILL))
-    meter = Meter()
+    meter, is_cut_short = Meter(), False
     try:
         for line in process.stdout or []:
             share = re.search(r" DETAIL: restore .*, ([\d.]+)%\)", line)
@@ -47,13 +47,15 @@ def run_watched(argv: List[str], directories: List[str], total: int = 0, **optio
                 meter.update(total, float(share.group(1)))
             elif " DETAIL: " not in line:
                 print(line, end="")
+                # Damage to a block incremental file. A broken connection has the same code, but another message.
+                is_cut_short = is_cut_short or bool(re.search(r"ERROR: \[042\]: (.*: )?unexpected eof$", line))
     except BaseException:
         os.killpg(process.pid, signal.SIGKILL)
         raise
     finally:
         process.wait()
         watch.end()
-    return process.returncode
+    return BAD_FORMAT if is_cut_short and process.returncode else process.returncode
 
 
 def prepare_copy(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
