@@ -1,11 +1,21 @@
-"""howdah.restore.files: which failures of pgBackRest let a restore continue with an older backup."""
+"""howdah.restore.files: what pgBackRest's output tells about a restore."""
 
 import pytest
 
-from howdah.restore.files import DAMAGE_CODES, run_watched
+from howdah.restore.files import DAMAGE_CODES, FileMeter, run_watched
 
 
 @pytest.mark.parametrize("message, is_damage", [("unexpected eof", True), ("unexpected EOF reading HTTP content", False)])
 def test_a_read_error_is_damage_only_if_the_stored_data_ends_early(message, is_damage):
     line = "2027-01-03 00:20:15.051 P00  ERROR: [042]: raised from local-2 protocol: " + message
     assert (run_watched(["sh", "-c", 'echo "$0"; exit 42', line], []) in DAMAGE_CODES) == is_damage
+
+
+@pytest.mark.parametrize("first, expected", [("(400MB, 80.00%)", 10), ("(bundle F/1/0, 1.5MB, 80.00%)", 60), ("(8KB, 80.00%)", 60)])
+def test_only_the_time_of_large_files_grows_with_the_data(monkeypatch, first, expected):
+    now = [0]
+    monkeypatch.setattr("time.monotonic", lambda: now[0])
+    meter = FileMeter()
+    for now[0], sizes in [(8, first), (60, "(bundle F/1/9, 8KB, 100.00%)")]:
+        assert meter.take("P01 DETAIL: restore file /data/base/5/1 %s checksum 0" % sizes, 500)
+    assert meter.transfer_seconds() == expected

@@ -6,7 +6,8 @@ import shutil
 import signal
 import subprocess
 import sys
-from typing import Any, Dict, List
+import time
+from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, output_of, run, write_synced
 from howdah.progress import Meter
@@ -23,6 +24,31 @@ BAD_FORMAT, MISSING_FILE = 29, 55
 DAMAGE_CODES = (26, BAD_FORMAT, MISSING_FILE, 95)  # pgBackRest: checksum, format, missing file, decryption
 
 
+class FileMeter:
+    """Follows a restore of files. Small ones cost a request each, and do not become more as a database grows."""
+
+    def __init__(self) -> None:
+        self.meter, self.began = Meter(), time.monotonic()
+        self.percent = self.large_percent = self.large_seconds = 0.0
+
+    def take(self, line: str, total: int) -> bool:
+        """Whether it is the line of a file."""
+        share = re.search(r" DETAIL: restore .*?([MGT]B)?, ([\d.]+)%\)", line)
+        if share:
+            percent = float(share.group(2))
+            if " (bundle " not in line and share.group(1):
+                self.large_percent += percent - self.percent
+                self.large_seconds = time.monotonic() - self.began
+            self.percent = percent
+            self.meter.update(total, percent)
+        return bool(share)
+
+    def transfer_seconds(self) -> float:
+        """The part of the time that grows with the data: all of it at the rate of the large files, which come first."""
+        elapsed = time.monotonic() - self.began
+        return min(elapsed, self.large_seconds * 100 / self.large_percent) if self.large_percent > 0 else elapsed
+
+
 def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
     for name in ("backup.manifest", "backup.manifest.copy"):
         result = run(pgbackrest("repo-get", "backup/%s/%s/%s" % (RESTORE.stanza, backup["label"], name)))
@@ -31,7 +57,7 @@ def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
     raise Damaged()
 
 
-def run_watched(argv: List[str], directories: List[str], total: int = 0, **options: Any) -> int:
+def run_watched(argv: List[str], directories: List[str], total: int = 0, meter: Optional[FileMeter] = None, **options: Any) -> int:
     """Runs a program that writes to the directories, and returns its exit code.
 
     pgBackRest's line for each file becomes a report of the progress.
@@ -39,13 +65,10 @@ def run_watched(argv: List[str], directories: List[str], total: int = 0, **optio
     process = subprocess.Popen(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace", start_new_session=True,
                                **options)
     watch = SpaceWatch(directories, lambda: os.killpg(process.pid, signal.SIGKILL))
-    meter, is_cut_short = Meter(), False
+    meter, is_cut_short = meter or FileMeter(), False
     try:
         for line in process.stdout or []:
-            share = re.search(r" DETAIL: restore .*, ([\d.]+)%\)", line)
-            if share:
-                meter.update(total, float(share.group(1)))
-            elif " DETAIL: " not in line:
+            if not meter.take(line, total) and " DETAIL: " not in line:
                 print(line, end="")
                 # Damage to a block incremental file. A broken connection has the same code, but another message.
                 is_cut_short = is_cut_short or bool(re.search(r"ERROR: \[042\]: (.*: )?unexpected eof$", line))
@@ -75,7 +98,7 @@ def prepare_copy(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
     return parts
 
 
-def restore_files(backup: Backup, target: List[str]) -> bytes:
+def restore_files(backup: Backup, target: List[str], meter: Optional[FileMeter] = None) -> bytes:
     """Returns postgresql.auto.conf as pgBackRest wrote it."""
     backed_up = links_in_backup(backup)
     parts = prepare_copy(backed_up)
@@ -85,7 +108,7 @@ def restore_files(backup: Backup, target: List[str]) -> bytes:
             "--process-max=%d" % (RESTORE.processes or processes()), "--log-level-console=detail", *target,
             *([] if "--type=immediate" in target else ["--target-timeline=current"]),
             *(["--target-action=promote"] if target else []), "restore"]
-    status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0))
+    status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0), meter)
     if status == MISSING_FILE:  # before pgBackRest 2.59, an SFTP socket error has this code too
         status = run_watched(argv, [MEMBER.copy, *parts.values()])
     if status in DAMAGE_CODES:

@@ -14,7 +14,7 @@ from typing import Dict, Iterator, List, Optional
 
 from howdah.process import TIME, output_of, parse_time, run
 from howdah.restore.archive import Archive, Backup, Damaged, fetch_command, pgbackrest, pgbackrest_version
-from howdah.restore.files import restore_files
+from howdah.restore.files import FileMeter, restore_files
 from howdah.restore.order import RESTORE
 from howdah.restore.replay_meter import ReplayMeter
 from howdah.restore_test.order import TEST
@@ -205,12 +205,12 @@ def restore_and_check(scratch: str, result: Run) -> None:
     backup = archive.backups[0]
     result.update(backup=backup["label"], jobs=min(processes(), 16))
     phase("restore", backup["label"])
-    restoring = time.monotonic()
+    meter = FileMeter()
     try:
-        restore_files(backup, [])
+        restore_files(backup, [], meter)
     except Damaged:
         raise TestFailure("backup-damaged", "pgBackRest could not restore backup " + backup["label"])
-    file_seconds = time.monotonic() - restoring
+    file_seconds = meter.transfer_seconds()
     phase("replay")
     wal_bytes, wal_seconds = replay(scratch, archive, backup, result, deadline).measured()
     result["rates"] = with_earlier_replay(dict(
