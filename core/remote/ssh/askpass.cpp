@@ -50,7 +50,7 @@ Askpass::Askpass(const HostConfig &config, InteractionHandler &interaction, Shar
     replies_.reset(openFifo(path("answer")));
 }
 
-bool Askpass::install(const char *name, const QByteArray &content)
+bool Askpass::install(const char *name, const QByteArray &content) const
 {
     QFile file(path(name));
     return file.open(QIODevice::WriteOnly) && file.write(content) == content.size()

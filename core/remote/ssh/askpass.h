@@ -17,7 +17,7 @@ public:
     Askpass(const HostConfig &config, InteractionHandler &interaction, SharedAnswers &answers, bool sharesPassword);
 
     /// Writes a file of the private directory. Returns false if its filesystem does not allow programs.
-    bool install(const char *name, const QByteArray &content);
+    [[nodiscard]] bool install(const char *name, const QByteArray &content) const;
     /// A name in the private directory.
     [[nodiscard]] QString path(const char *name) const;
     [[nodiscard]] QByteArrayList wrapped(const QByteArrayList &command) const;

@@ -97,11 +97,11 @@ QByteArrayList masterArguments(const HostAddress &address, const HostConfig &con
 }
 
 /// Makes ssh treat each revoked key as revoked for every host.
-QByteArrayList revocationArguments(const HostConfig &config, Askpass &directory)
+QByteArrayList revocationArguments(const HostConfig &config, const Askpass &directory)
 {
     if (config.revokedKeys.isEmpty())
         return {};
-    directory.install("revoked", "@revoked * " + config.revokedKeys.join("\n@revoked * ") + '\n');
+    (void)directory.install("revoked", "@revoked * " + config.revokedKeys.join("\n@revoked * ") + '\n');
     const QStringList files = pathsOf(config, "globalknownhostsfile") << directory.path("revoked");
     return {"-oGlobalKnownHostsFile=\"" + QFile::encodeName(files.join(QStringLiteral("\" \""))) + '"'};
 }
@@ -152,7 +152,8 @@ Result<std::unique_ptr<ControlMaster>> ControlMaster::open(const HostAddress &ad
     command = QByteArrayList{"/bin/sh", "-c", masterScript, "howdah"} + command + revocationArguments(config, askpass)
               + QByteArrayList{"-M", "-N", "-S", withoutTokens(socket), "--", config.alias.toUtf8()};
     const QString failure = master->start(askpass.wrapped(command), -1);
-    Patience patience(stop, config.connectLimit + (config.proxyCommand.isEmpty() ? loginLimit : loginLimit.zero()));
+    Patience patience(stop,
+                      config.connectLimit + (config.proxyCommand.isEmpty() ? loginLimit : std::chrono::seconds(0)));
     // ssh links its socket to this name once it listens on it.
     while (failure.isEmpty() && !process.status() && !patience.over()) {
         if (QFile::exists(socket))
