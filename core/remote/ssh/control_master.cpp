@@ -182,11 +182,13 @@ std::unique_ptr<ControlMaster> ControlMaster::borrow(const HostConfig &config, c
     std::unique_ptr<ControlMaster> master(new ControlMaster(config, Purpose::Host, context));
     master->client_ = client;
     master->silenceLimit_ = context.options.silenceLimit;
-    // It writes a line every second, because the user's connection may have no keepalive.
-    const QByteArray standIn =
-        R"(echo "export HOWDAH_CONNECTION=$$;"; exec bash -c 'while read -t 1 || [ $? -gt 128 ]; do echo; done')";
+    // The host echoes a line every second, because the user's connection may have no keepalive. The lines start here: traffic renews
+    // the lock's lease, which suspends self-fencing, so it must stop when this computer is cut off.
+    const QByteArrayList heartbeat{
+        "bash", "-c", R"(exec 3<&0; exec "$@" < <(while read -u 3 -t 1 || [ $? -gt 128 ]; do echo; done))", "howdah"};
+    const QByteArrayList standIn{"-T", "host", R"(echo "export HOWDAH_CONNECTION=$$;"; exec cat)"};
     QTemporaryFile &output = master->heartbeats_;
-    if (!output.open() || !master->start(client + QByteArrayList{"-T", "host", standIn}, output.handle()).isEmpty())
+    if (!output.open() || !master->start(heartbeat + client + standIn, output.handle()).isEmpty())
         return nullptr;
     static const QRegularExpression line(QStringLiteral(R"(export HOWDAH_CONNECTION=\d+;)"));
     const Patience patience(stop, config.connectLimit);

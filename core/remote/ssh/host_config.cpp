@@ -26,11 +26,17 @@ QMap<QString, QString> settingsIn(const QByteArray &output)
     return settings;
 }
 
-QString textOfFile(const QString &path)
+/// Empty if the file cannot be opened, as for ssh.
+Result<QByteArray> contentOfFile(const QString &path)
 {
     constexpr qint64 limit = qint64{64} * 1024 * 1024;
     QFile file(path);
-    return QString::fromUtf8(file.open(QIODevice::ReadOnly) ? readWholeFile(file, limit).value_or(QByteArray()) : "");
+    return file.open(QIODevice::ReadOnly) ? readWholeFile(file, limit) : QByteArray();
+}
+
+QString textOfFile(const QString &path)
+{
+    return QString::fromUtf8(contentOfFile(path).value_or(QByteArray()));
 }
 
 /// The first group of the pattern in each line that has it.
@@ -260,7 +266,10 @@ Result<HostConfig> readHostConfig(const HostAddress &address, const SshOptions &
     config.knownHostsFiles +=
         *answered ? pathsOf(config, "globalknownhostsfile") : QStringList{QStringLiteral("/etc/ssh/ssh_known_hosts")};
     for (const QString &file : std::as_const(config.knownHostsFiles)) {
-        const QString text = textOfFile(file);
+        const Result<QByteArray> content = contentOfFile(file);
+        if (!content) // it may revoke a key
+            return fail(content.error());
+        const QString text = QString::fromUtf8(*content);
         for (const QString &key : capturedIn(text, R"(@revoked[ \t]+\S+[ \t]+(\S+[ \t]+\S+))"))
             config.revokedKeys << key.toUtf8();
         config.isListed = config.isListed || (u'\n' + text).contains(u'\n' + config.endpoint.knownName() + u' ');

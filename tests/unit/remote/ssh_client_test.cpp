@@ -217,10 +217,16 @@ TEST_F(SshClientTest, aSilentConnectionOfTheUserCountsAsLost)
     startMaster(options);
     const auto made = connect(db(), options);
     ASSERT_TRUE(made) << text(made);
+    const QString standIn = (*made)->run(Command::script("echo $HOWDAH_CONNECTION").as({}), {}).value().out.trimmed();
+    const auto writes = [&] { return runProgram("sed", {"-n", "s/^syscw: //p", "/proc/" + standIn + "/io"}).toInt(); };
+    const int atStart = writes();
+    ASSERT_TRUE(eventually([&] { return writes() > atStart; }));
     kill(master_.pid(), SIGSTOP);
+    const int before = writes();
     const auto lost = (*made)->run(nothing(), {});
     ASSERT_FALSE(lost);
     EXPECT_EQ(lost.error().kind, ErrorKind::Connect);
+    EXPECT_LE(writes(), before + 1) << "traffic on the host would renew the lock's lease";
 }
 
 TEST_F(SshClientTest, aWrongPasswordIsNotSentThroughTheOtherClient)

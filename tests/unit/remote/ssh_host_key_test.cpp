@@ -73,6 +73,13 @@ TEST_P(SshHostKeyTest, anUnknownKeyIsAcceptedOnlyIfTheConfigurationSaysSo)
     EXPECT_TRUE(connectWith({})) << "the key was stored";
 }
 
+TEST_F(SshClientTest, aKnownHostsFileThatIsTooLargeToSearchForRevocationsStops)
+{
+    ASSERT_TRUE(QFile::resize(sshd().knownHostsFile(), qint64{65} * 1024 * 1024));
+    EXPECT_FALSE(connect(db(), configured({})));
+    EXPECT_EQ(logins(), 0);
+}
+
 TEST_F(SshClientTest, aDamagedEntryDoesNotHideAChangedKey)
 {
     write("known_hosts", knownName() + " ssh-rsa AAAAB3NzaC1yc2EAAAADAQAB\n" + knownName() + ' '
