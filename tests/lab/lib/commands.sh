@@ -84,7 +84,7 @@ command_up() {
     lab_base_up
     # shellcheck disable=SC2046
     tree_need $(cut -s -d ' ' -f 2 <<<"$list" | sort -u)
-    [[ $list != *' el'* ]] || packages_up
+    [[ $list != *' el'* && $list != *' ubuntu'* ]] || packages_up
     host_exists "$LAB_S3_HOST" || host_create "$LAB_S3_HOST" services 0
     while read -r name os; do
         [ -z "$name" ] || host_exists "$name" || host_create "$name" "$os" "$disk"

@@ -3,9 +3,10 @@
 # SPDX-License-Identifier: MIT
 
 readonly SYSTEMS='el8 el9 el10 ubuntu22.04 ubuntu24.04 ubuntu26.04'
+# Contains a directory for each kind of package: rpms and debs.
 PACKAGES=$LAB_DIR/packages
-# Under these names the hosts find what the lab serves in their place.
-readonly PACKAGE_SERVERS='download.postgresql.org dl.fedoraproject.org dl.rockylinux.org packagecloud.io'
+# On the hosts, these names resolve to the lab's package server.
+readonly PACKAGE_SERVERS='download.postgresql.org dl.fedoraproject.org dl.rockylinux.org packagecloud.io archive.ubuntu.com apt.postgresql.org'
 
 system_is_known() { [[ " $SYSTEMS " == *" $1 "* ]]; }
 
@@ -14,52 +15,60 @@ system_base() { case $1 in el*) printf 12 ;; *) printf 13 ;; esac; }
 
 system_setup() { case $1 in el*) printf '%s/systems/redhat-setup' "$LAB_SOURCE" ;; *) printf '%s/systems/ubuntu-setup' "$LAB_SOURCE" ;; esac; }
 
+system_packages() { case $1 in el*) printf rpms ;; *) printf debs ;; esac; }
+
 system_recipe() {
     cat "$(system_setup "$1")" "$TREES/base-$(system_base "$1").recipe"
-    # The key lies in the tree: packages that are signed anew need another.
-    case $1 in el*) packages_recipe && { cat "$PACKAGES/key.asc" 2>/dev/null || true; } ;; esac
+    packages_recipe "$(system_packages "$1")"
+    # The tree contains the signing key, so it is rebuilt if the key changes.
+    case $1 in el*) cat "$PACKAGES/rpms/key.asc" ;; *) cat "$PACKAGES/debs/ubuntu-archive-keyring.gpg" ;; esac 2>/dev/null || true
 }
 
-packages_recipe() { cat "$LAB_SOURCE"/systems/{make-packages,rpm.sh,stack.sh,backdate,minimal-packages} | sha256sum; }
+# packages_recipe rpms|debs
+packages_recipe() {
+    case $1 in
+        rpms) cat "$LAB_SOURCE"/systems/{make-rpms,rpm.sh,stack.sh,backdate,minimal-packages} ;;
+        debs) cat "$LAB_SOURCE"/systems/{make-debs,rpm.sh} "$TREES/base-13.recipe" ;;
+    esac | sha256sum
+}
 
 # system_build NAME PATH: the layer, on this machine's own network
 system_build() {
-    local name=$1 path=$2
-    case $name in el*) packages_need || return ;; esac
+    local name=$1 path=$2 kind
+    kind=$(system_packages "$name")
+    packages_need "$kind" || return
     mkdir -p "$path.new" "$path.work" "$path.root"
-    "${TREE_ALONE[@]}" bash "$(system_setup "$name")" "$TREES/base-$(system_base "$name")" "$path.new" "$path.work" "$path.root" "$PACKAGES" \
+    "${TREE_ALONE[@]}" bash "$(system_setup "$name")" "$TREES/base-$(system_base "$name")" "$path.new" "$path.work" "$path.root" "$PACKAGES/$kind" \
         "$LAB_SOURCE/systems" "$name" || return
     rm -rf "$path.work"
     rmdir "$path.root"
 }
 
-# The packages of the Red Hat family are made here, once: it takes some minutes.
+# packages_need rpms|debs: builds the repositories once, which takes a few minutes.
 packages_need() {
-    [ "$(cat "$PACKAGES/recipe" 2>/dev/null)" != "$(packages_recipe)" ] || return 0
+    [ "$(cat "$PACKAGES/$1/recipe" 2>/dev/null)" != "$(packages_recipe "$1")" ] || return 0
     local program missing=()
-    for program in rpmbuild createrepo_c modifyrepo_c rpmsign gpg micromamba; do
+    for program in rpmbuild createrepo_c modifyrepo_c rpmsign apt-ftparchive gpg micromamba; do
         command -v "$program" >/dev/null || missing+=("$program")
     done
     if [ ${#missing[@]} -gt 0 ]; then # not die: the caller redirects this output, and prints it only if this function returns
-        say "Red Hat hosts require ${missing[*]}. Run tests/lab/install-deps systems; install micromamba from conda-forge."
+        say "Red Hat and Ubuntu hosts require ${missing[*]}. Run tests/lab/install-deps systems; install micromamba from conda-forge."
         return 1
     fi
-    say 'building the packages of the Red Hat family'
-    nice -n 10 "$LAB_SOURCE/systems/make-packages" "$LAB_SOURCE" "$LAB_DIR/packages-work" "$PACKAGES" || return
-    packages_recipe >"$PACKAGES/recipe"
+    say "building the $1"
+    nice -n 10 "$LAB_SOURCE/systems/make-$1" "$LAB_SOURCE" "$LAB_DIR/packages-work/$1" "$PACKAGES/$1" "$TREES/base-13" || return
+    packages_recipe "$1" >"$PACKAGES/$1/recipe"
 }
 
 # By http and https, on the lab's own network: hosts lose them when they are cut, as elsewhere.
 packages_up() {
     ! process_alive "$LAB_DIR/packages.record" || return 0
-    if [ ! -s "$CA/packages.pem" ]; then
-        openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj '/CN=packages' -keyout "$CA/packages.key" -out "$CA/packages.csr" 2>/dev/null
-        printf 'subjectAltName=DNS:%s\n' "${PACKAGE_SERVERS// /,DNS:}" >"$CA/packages.ext"
-        openssl x509 -req -in "$CA/packages.csr" -CA "$CA/ca.crt" -CAkey "$CA/ca.key" -CAcreateserial -days 3650 -extfile "$CA/packages.ext" \
-            -out "$CA/packages.crt" 2>/dev/null
-        (umask 077 && cat "$CA/packages.crt" "$CA/packages.key" >"$CA/packages.pem")
-    fi
-    setsid python3 "$LAB_SOURCE/systems/serve-packages" "$LAB_GATEWAY" "$PACKAGES" "$CA/packages.pem" </dev/null >"$LAB_DIR/packages.log" 2>&1 9>&- &
+    openssl req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj '/CN=packages' -keyout "$CA/packages.key" -out "$CA/packages.csr" 2>/dev/null
+    printf 'subjectAltName=DNS:%s\n' "${PACKAGE_SERVERS// /,DNS:}" >"$CA/packages.ext"
+    openssl x509 -req -in "$CA/packages.csr" -CA "$CA/ca.crt" -CAkey "$CA/ca.key" -CAcreateserial -days 3650 -extfile "$CA/packages.ext" \
+        -out "$CA/packages.crt" 2>/dev/null
+    (umask 077 && cat "$CA/packages.crt" "$CA/packages.key" >"$CA/packages.pem")
+    setsid python3 "$LAB_SOURCE/systems/serve-packages" "$LAB_GATEWAY" "$CA/packages.pem" "$PACKAGES"/{rpms,debs} </dev/null >"$LAB_DIR/packages.log" 2>&1 9>&- &
     process_record "$LAB_DIR/packages.record" "$!" || die "the package server did not start: $(tail -n 5 "$LAB_DIR/packages.log")"
 }
 
@@ -71,6 +80,8 @@ system_fill() {
         el*)
             rm -rf "$1/etc/apt"
             cat "$CA/ca.crt" >>"$1/etc/ssl/certs/ca-certificates.crt" ;;
-        ubuntu*) rm -f "$1/etc/apt/apt.conf.d/90lab-cache" ;;
+        ubuntu*)
+            rm -f "$1/etc/apt/apt.conf.d/90lab-cache"
+            tee "$1/usr/local/share/ca-certificates/lab.crt" <"$CA/ca.crt" >>"$1/etc/ssl/certs/ca-certificates.crt" ;;
     esac
 }

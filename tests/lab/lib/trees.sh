@@ -12,6 +12,7 @@ readonly TREE_UPGRADE_PACKAGES='postgresql-15 postgresql-15-postgis-3 postgresql
 readonly TREE_NEWEST_PACKAGES='postgresql-18 postgresql-18-postgis-3 postgresql-18-postgis-3-scripts postgresql-18-timescaledb patroni
     etcd-server etcd-client pgbackrest pgbouncer haproxy keepalived prometheus prometheus-alertmanager prometheus-node-exporter
     python3-etcd curl locales rsync xfsprogs'
+readonly TREE_NEXT_PACKAGES='postgresql-19'
 
 tree_stack_packages() {
     local common='postgresql patroni etcd-server etcd-client pgbackrest haproxy xfsprogs python3-etcd curl'
@@ -27,9 +28,10 @@ tree_directories() {
         12 | 13) printf '%s/base-%s' "$TREES" "$1" ;;
         12-stack | 13-stack) printf '%s/stack-%s:%s/base-%s' "$TREES" "${1%-stack}" "$TREES" "${1%-stack}" ;;
         13-upgrade) printf '%s/upgrade-13:%s' "$TREES" "$(tree_directories 13-stack)" ;;
+        13-next) printf '%s/13-next:%s' "$TREES" "$(tree_directories 13-newest)" ;;
         13-newest | services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
         *)
-            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, 13-newest, ${SYSTEMS// /, }"
+            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, 13-newest, 13-next, ${SYSTEMS// /, }"
             printf '%s/%s:%s/base-%s' "$TREES" "$1" "$TREES" "$(system_base "$1")" ;;
     esac
 }
@@ -40,6 +42,7 @@ tree_recipe() {
         12-stack | 13-stack) tree_stack_packages "${1%-stack}" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-${1%-stack}.recipe" ;;
         13-upgrade) printf '%s' "$TREE_UPGRADE_PACKAGES" && cat "$TREES/stack-13.recipe" ;;
         13-newest) printf '%s' "$TREE_NEWEST_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
+        13-next) printf '%s' "$TREE_NEXT_PACKAGES" && cat "$TREES/13-newest.recipe" ;;
         services) printf '%s' "$TREE_SERVICES_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
         stores) stores_recipe ;;
         *) system_recipe "$1" ;;
@@ -66,6 +69,7 @@ tree_need() {
             12 | 13) ;;
             12-stack | 13-stack) tree_need "${name%-stack}" ;;
             13-upgrade) tree_need 13-stack ;;
+            13-next) tree_need 13-newest ;;
             13-newest | services | stores) tree_need 13 ;;
             *) tree_need "$(system_base "$name")" ;;
         esac
@@ -93,6 +97,7 @@ tree_build() {
         *-stack) tree_build_layer "${name%-stack}" "$path" "$(tree_stack_packages "${name%-stack}")" ;;
         13-upgrade) tree_build_upgrade "$path" ;;
         13-newest) tree_build_newest "$path" ;;
+        13-next) tree_build_next "$path" ;;
         stores) stores_build "$path" ;;
         *) system_build "$name" "$path" ;;
     esac >"$path.log" 2>&1 || {
@@ -154,4 +159,11 @@ tree_build_newest() {
     tree_add_release "$1" forky
     tree_build_layer 13 "$1" "--target-release forky $TREE_NEWEST_PACKAGES" || return
     rm -f "$1.new/etc/systemd/system/multi-user.target.wants/"{pgbouncer,keepalived,rsync,postgresql,prometheus*}.service
+}
+
+# 13-newest with the next major version of PostgreSQL from Debian experimental, which has no suites for updates.
+tree_build_next() {
+    mkdir -p "$1.new/etc/apt/sources.list.d"
+    mirror_sources experimental | sed -n 1p >"$1.new/etc/apt/sources.list.d/experimental.list"
+    tree_build_layer 13-newest "$1" "--target-release experimental $TREE_NEXT_PACKAGES"
 }

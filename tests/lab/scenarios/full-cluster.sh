@@ -11,10 +11,10 @@ source "$root/tests/lab/scenarios/ledger.sh"
 
 system=13-upgrade
 
-# The version of PostgreSQL, and where the packages come from.
+# On other systems, tests/lab/project chooses the version of PostgreSQL. A scenario can set $version to override it.
 use_packages() {
-    [[ $system != 13-* ]] || use_old_version
-    [[ $system != 13-newest ]] || edit "p['postgres']['version'] = 18"
+    [[ $system != 13-upgrade ]] || use_old_version
+    [[ -z ${version:-} ]] || edit "p['postgres']['version'] = $version"
 }
 
 use_full_cluster() {
@@ -31,6 +31,7 @@ prepare_full_cluster() {
     # The Red Hat family has no Prometheus in the lab, and no PostGIS for the version to upgrade to.
     local extensions=postgis monitoring="{'prometheus': True, 'webhook': True}"
     [[ $system != el* ]] || extensions='' monitoring='{}'
+    [[ $system != 13-next ]] || extensions='' # Debian has no PostGIS for PostgreSQL 19
     project "$cluster" --lb lb1,lb2 --extensions "$extensions" --pooler --virtual-ip "$virtual_ip" --failover-preset normal
     use_packages
     edit "p['postgres'].update(wal_parent='/data2', temp_parent='/data2', tablespaces=[{'name': 'fast', 'parent': '/data2'}])

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # work and out come from make-packages, which reads this
+# shellcheck disable=SC2154 # work and out come from make-rpms, which reads this
 # Programs from Debian's packages and conda-forge, and rpms that are made of them.
 # SPDX-License-Identifier: MIT
 

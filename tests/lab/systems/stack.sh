@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154 # the addresses come from make-packages, which reads this
+# shellcheck disable=SC2154 # the addresses come from make-rpms, which reads this
 # shellcheck disable=SC2016 # what the hosts' own shells and dnf shall read
 # PostgreSQL and what a cluster needs beside it, laid out as PGDG's spec files do. Those are written anew here.
 # SPDX-License-Identifier: MIT
@@ -11,8 +11,9 @@ pack_postgres() {
     local version=$1 release=$2 from=$work/pg-$1 root=$work/roots/pg-$1 major=${1%%.*} file program clients
     local at=/usr/pgsql-$major repository=${PG/\/17\//\/$major\/}
     [ -x "$from/bin/postgres" ] || conda "$from" "$at" "postgresql=$version"
-    clients='clusterdb createdb createuser dropdb dropuser pgbench pg_basebackup pg_combinebackup pg_config pg_createsubscriber pg_dump
-        pg_dumpall pg_isready pg_receivewal pg_restore pg_waldump pg_walsummary psql reindexdb vacuumdb'
+    clients='clusterdb createdb createuser dropdb dropuser pgbench pg_basebackup pg_config pg_dump pg_dumpall pg_isready pg_receivewal
+        pg_restore pg_waldump psql reindexdb vacuumdb'
+    [ "$major" -lt 17 ] || clients+=' pg_combinebackup pg_createsubscriber pg_walsummary'
     mkdir -p "$root"/{libs,client,server,contrib}"$at"/{bin,lib,share/extension} "$root/server$at/share/locale"
     # Libraries that the programs were linked with; the server's modules do not begin with lib, but for one.
     (cd "$from/lib" && find . -maxdepth 1 -name 'lib*.so*' ! -name 'lib*san*' ! -name libpqwalreceiver.so -exec cp -a -t "$root/libs$at/lib" {} +)
@@ -335,7 +336,7 @@ Provides: postgis = $version, postgis3_17 = $version"
 pack_timescaledb() {
     local root=$work/roots/timescaledb version
     if ! command -v cmake >/dev/null || ! command -v gcc >/dev/null; then
-        echo 'make-packages: without cmake and gcc there is no TimescaleDB' >&2
+        echo 'make-rpms: without cmake and gcc there is no TimescaleDB' >&2
         return 0
     fi
     if ! [ -d "$work/timescaledb/out/usr/pgsql-17" ]; then
