@@ -40,12 +40,18 @@ std::optional<QByteArray> outputOfTool(const QByteArrayList &command, const std:
     return program.status() == 0 ? output : std::nullopt;
 }
 
+/// If the search fails, the result is a line that libssh cannot read, which selects OpenSSH.
 QByteArray knownEntries(const QString &file, const QString &name, const std::stop_token &stop)
 {
     if (!QFile::exists(file))
         return {};
-    return outputOfTool({"ssh-keygen", "-q", "-F", name.toUtf8(), "-f", QFile::encodeName(file)}, stop)
-        .value_or(QByteArray());
+    constexpr int notFound = 1;
+    ChildProcess search;
+    const std::optional<QByteArray> output =
+        search.capture({"ssh-keygen", "-q", "-F", name.toUtf8(), "-f", QFile::encodeName(file)},
+                       Patience(stop, std::chrono::seconds(5)));
+    const std::optional<int> status = search.status();
+    return output && status && *status <= notFound ? *output : QByteArray("unknown");
 }
 
 bool isReadByLibssh(const QByteArray &entries, const QString &name)
