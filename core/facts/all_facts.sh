@@ -2,6 +2,7 @@
 # The complete fact script. facts.sh comes last, because it runs main.
 . core/facts/live/health.sh
 . core/facts/host/reboot.sh
+. core/facts/host/package_lists.sh
 . core/facts/live/services.sh
 . core/facts/live/migration.sh
 . core/facts/postgres/other_servers.sh

@@ -1,8 +1,18 @@
 #include "core/facts/facts.h"
 
+#include <QRegularExpression>
+
 #include <algorithm>
 
 namespace howdah {
+
+bool BlockDevice::isInstanceStorage() const
+{
+    // The models of EC2, Azure and Google Compute Engine.
+    static const QRegularExpression models(
+        QStringLiteral("Instance Storage|NVMe Direct Disk|EphemeralDisk|^nvme_card\\d*$"));
+    return models.match(model).hasMatch();
+}
 
 const HostFacts &hostIn(const ClusterFacts &facts, const QString &host)
 {

@@ -54,6 +54,8 @@ struct BlockDevice {
     QStringList mountPoints; ///< "[SWAP]" when it is swapped to
     QStringList children;    ///< paths of partitions, LVs… on it
     [[nodiscard]] bool isBlank() const { return signature.isEmpty() && children.isEmpty() && mountPoints.isEmpty(); }
+    /// A local disk of a cloud instance, which is erased when the instance stops.
+    [[nodiscard]] bool isInstanceStorage() const;
 };
 
 struct Mount {
@@ -197,6 +199,7 @@ struct HostFacts {
     QMap<QString, QString> installed;  ///< package → version, of those asked for (and any server or extension)
     QStringList held{};                ///< of those, which are to stay at their version
     QMap<QString, QString> candidates; ///< package → version offered, of those asked for; absent = not offered
+    bool hasAllPackageLists = false;   ///< apt has downloaded the list of every source; known with `candidates`
     QMap<QString, qint64> carried{};   ///< file below /var/lib/howdah/packages → bytes
     int upgradable = 0;                ///< packages that a full upgrade would change; counted only when asked for
     std::vector<BlockDevice> devices;

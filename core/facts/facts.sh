@@ -154,11 +154,17 @@ locked() {
     printf 'package-lock=%s (process %s)\n' "${name:-?}" "$1"
 }
 
-# PACKAGE…: a plan reports a monitoring package that no source offers, or an old PgBouncer, so it needs the candidates until all are installed.
-lacks_monitoring_package() {
+# PACKAGE…: a plan reports a package that no source offers, or whose version is too old, so it needs the candidates until all are installed.
+plan_needs_candidates() {
     [ "$live" = 0 ] && have apt-cache || return
     for name; do
-        case $name in prometheus* | pgbouncer) dpkg-query -s "$name" >/dev/null || return 0 ;; esac
+        case $name in
+        prometheus* | pgbouncer) ;;
+        patroni) [ "$rest_port" != 0 ] || continue ;;
+        pgbackrest) [ -n "$stanza" ] || continue ;;
+        *) continue ;;
+        esac
+        dpkg-query -s "$name" >/dev/null || return 0
     done
     return 1
 }
@@ -186,10 +192,11 @@ packages() {
         fi
     fi
     [ "$upgrades" = 0 ] || job upgrades count_upgrades
-    { [ "$candidates" = 1 ] || lacks_monitoring_package "$@"; } && [ $# -ne 0 ] || return
+    { [ "$candidates" = 1 ] || plan_needs_candidates "$@"; } && [ $# -ne 0 ] || return
     if have apt-cache; then
         # shellcheck disable=SC2016,SC2046 # dpkg-query's own field; a list of names
         job candidates-apt apt-cache policy "$@" $(dpkg-query -W -f '${Package} ' 'postgresql-[0-9][0-9]-*')
+        job package-lists has_all_package_lists
     elif have dnf; then
         # Only what is newer than what is installed: what else there is, the check asks dnf itself.
         job candidates-dnf bounded 60 dnf -q -C repoquery --upgrades --latest-limit=1 --qf '%{name}\t%{evr}\n' "$@" '*_[0-9][0-9]'

@@ -56,6 +56,7 @@ void addPackages(const Sections &sections, HostFacts &facts)
     facts.held = parseHeld(sections.body("packages"));
     facts.candidates = parseAptCandidates(sections.body("candidates-apt"));
     facts.candidates.insert(parseDnfUpdates(sections.body("candidates-dnf")));
+    facts.hasAllPackageLists = sections.body("package-lists").trimmed() == "yes";
     facts.upgradable = sections.body("upgrades").trimmed().toInt();
     for (const QByteArray &file : lines(sections.body("carried"))) {
         const qsizetype tab = file.indexOf('\t');

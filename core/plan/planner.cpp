@@ -15,6 +15,7 @@
 #include "core/plan/recipes/os/huge_pages_recipe.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
@@ -81,25 +82,36 @@ bool isNewMember(const PlanContext &context, const Host &host)
 /// be found. Members that have their data already are told by the preflight instead.
 void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
 {
-    if (sortsEverywhereAlike(context.project.postgres.locale))
-        return;
     const std::vector<const Host *> members = context.project.withRole(Role::Postgres);
     const auto first =
         std::find_if(members.begin(), members.end(), [&](const Host *host) { return !isNewMember(context, *host); });
     const Host *model = first == members.end() ? context.leader : *first;
     if (context.leader != nullptr && !isNewMember(context, *context.leader))
         model = context.leader;
+    if (model == nullptr)
+        return;
+    const HostFacts &expected = context.factsOf(*model);
+    const MemberFacts needs = expected.member.value_or(MemberFacts());
+    QStringList locales{context.project.postgres.locale};
+    for (const Requirement &used : needs.requirements) {
+        if (used.kind == u"collation")
+            locales << used.name;
+    }
     for (const Host *member : members) {
         const QString &libc = context.factsOf(*member).libc;
-        const QString &expected = context.factsOf(*model).libc;
-        if (libc.isEmpty() || expected.isEmpty() || libc == expected || !isNewMember(context, *member))
+        const auto locale = std::ranges::find_if(
+            locales, [&](const QString &name) { return maySortDifferently(name, libc, expected.libc); });
+        if (locale == locales.end() || !isNewMember(context, *member))
             continue;
-        builder.refuse(refusal("version-mismatch",
-                               PlanText::tr("%1 has %2 and %3 has %4, which sort locale %5 differently; after a "
-                                            "switchover, index scans could miss existing rows")
-                                   .arg(model->name, expected, member->name, libc, context.project.postgres.locale),
-                               PlanText::tr("use the same OS release on all members; for a new cluster, you can set "
-                                            "postgres.locale to C.UTF-8 instead")));
+        builder.refuse(refusal(
+            "version-mismatch",
+            PlanText::tr("%1 has %2 and %3 has %4, which can sort locale %5 differently; after a "
+                         "switchover, index scans could miss existing rows")
+                .arg(model->name, expected.libc, member->name, libc, *locale),
+            context.initialized ? PlanText::tr("use the OS release of %1; to change the release, deploy a new "
+                                               "cluster and move the databases with howdahctl migrate")
+                                      .arg(model->name)
+                                : PlanText::tr("use the same OS release on all members, or set postgres.locale to C")));
     }
 }
 
@@ -308,15 +320,15 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseUnusableLdapSecrets(context, builder);
     refuseUnsafeChanges(context, builder);
     refuseToReplaceLostCluster(context, builder);
-    refuseUnsupportedBucket(context, builder);
     refuseUnusableVirtualIp(context, builder);
-    refuseUnsupportedPatroni(context, builder);
+    refuseUnsupportedVersions(context, builder);
     refuseUnsafeTakeOver(context, builder);
     planAlertingRemoval(context, builder);
     planTakeOver(context, builder);
     planOperatingSystem(context, builder);
     planFirewall(context, builder);
     planPackages(context, builder);
+    planVersionChecks(context, builder);
     planDisks(context, builder);
     planLayout(context, builder);
     planEtcd(context, builder);

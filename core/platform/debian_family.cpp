@@ -115,6 +115,12 @@ Platform debianAndUbuntu()
     return common;
 }
 
+QMap<Component, QVersionNumber> releaseVersions(const QVersionNumber &patroni, const QVersionNumber &pgbackrest,
+                                                const QVersionNumber &pgbouncer)
+{
+    return {{Component::Patroni, patroni}, {Component::PgBackRest, pgbackrest}, {Component::PgBouncer, pgbouncer}};
+}
+
 } // namespace
 
 // Measured on the distribution's own package lists.
@@ -130,9 +136,11 @@ const Family &debian()
                       .version = QStringLiteral("12"),
                       .postgresVersion = 15,
                       .hasTimescale = false,
-                      .hasOldPgbackrest = true,
-                      .oldPgbouncer = QStringLiteral("1.18")},
-                     {.ids = ids, .version = QStringLiteral("13"), .postgresVersion = 17}},
+                      .ownVersions = releaseVersions({3, 0, 2}, {2, 45}, {1, 18})},
+                     {.ids = ids,
+                      .version = QStringLiteral("13"),
+                      .postgresVersion = 17,
+                      .ownVersions = releaseVersions({4, 0, 7}, {2, 55, 1}, {1, 24, 1})}},
     };
     return family;
 }
@@ -151,13 +159,12 @@ const Family &ubuntu()
                       .postgresVersion = 14,
                       .hasTimescale = false,
                       .oldEtcd = QStringLiteral("3.3"),
-                      .hasOldPgbackrest = true,
-                      .oldPgbouncer = QStringLiteral("1.16")},
+                      .ownVersions = releaseVersions({2, 1, 3}, {2, 37}, {1, 16})},
                      {.ids = ids,
                       .version = QStringLiteral("24.04"),
                       .postgresVersion = 16,
                       .hasTimescale = false,
-                      .hasOldPgbackrest = true},
+                      .ownVersions = releaseVersions({3, 2, 2}, {2, 50}, {1, 22})},
                      {.ids = ids,
                       .version = QStringLiteral("26.04"),
                       .postgresVersion = 18,

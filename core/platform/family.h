@@ -15,9 +15,8 @@ struct Release {
     QString timeService{};    ///< package and unit, where they are not the family's
     QString oldEtcd{};
     Modules modules = Modules::None;
-    bool hasOldPgbackrest = false;           ///< its own is older than 2.52.1
-    QString oldPgbouncer{};                  ///< as in Platform
-    QMap<Component, QStringList> packages{}; ///< where they are not the family's; an empty list = not offered
+    QMap<Component, QVersionNumber> ownVersions{}; ///< as in Platform
+    QMap<Component, QStringList> packages{};       ///< where they are not the family's; an empty list = not offered
 };
 
 /// What the releases of a family have in common.

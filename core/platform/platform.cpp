@@ -53,9 +53,8 @@ Platform filled(const Project &project, const Family &family, const Release &rel
 {
     Platform platform = family.platform;
     platform.release = release.version;
-    platform.postgresVersion = project.postgres.version != 0 ? project.postgres.version : release.postgresVersion;
     platform.oldEtcd = release.oldEtcd;
-    platform.oldPgbouncer = release.oldPgbouncer;
+    platform.ownVersions = release.ownVersions;
     platform.modules = release.modules;
     platform.packages.insert(release.packages);
     if (project.etcd.ownService)
@@ -68,10 +67,17 @@ Platform filled(const Project &project, const Family &family, const Release &rel
     platform.source = project.packages.source == PackageSource::Distribution && !family.hasOwnStack
                           ? PackageSource::Pgdg
                           : project.packages.source;
+    platform.postgresVersion = project.postgres.version;
+    if (platform.postgresVersion == 0 && platform.source == PackageSource::Pgdg)
+        platform.postgresVersion = project.postgres.pgdgVersion;
+    if (platform.postgresVersion == 0)
+        platform.postgresVersion = release.postgresVersion;
+    const QVersionNumber stableBlocks(2, 52, 1);
     platform.offersBlockIncremental =
         project.packages.folder.isEmpty()
         && (platform.source == PackageSource::Pgdg
-            || (platform.source == PackageSource::Distribution && !release.hasOldPgbackrest));
+            || (platform.source == PackageSource::Distribution
+                && release.ownVersions.value(Component::PgBackRest, stableBlocks) >= stableBlocks));
     const QString version = QString::number(platform.postgresVersion);
     platform.binDir = project.packages.repository.binDir.isEmpty()
                           ? platform.binDir.replace(QLatin1String("%1"), version)
@@ -120,12 +126,14 @@ Result<Platform> platformFor(const Project &project, const OsFacts &os)
         if (platform.source != PackageSource::Distribution || !project.packages.folder.isEmpty())
             return platform;
         if (platform.postgresVersion != release->postgresVersion)
-            return fail(refusal("package-missing",
-                                PlatformText::tr("%1 ships PostgreSQL %3, not PostgreSQL %2")
-                                    .arg(os.prettyName)
-                                    .arg(platform.postgresVersion)
-                                    .arg(release->postgresVersion),
-                                PlatformText::tr("remove postgres.version, or set packages.source to pgdg")));
+            return fail(refusal(
+                "package-missing",
+                PlatformText::tr("%1 ships PostgreSQL %3, not PostgreSQL %2")
+                    .arg(os.prettyName)
+                    .arg(platform.postgresVersion)
+                    .arg(release->postgresVersion),
+                PlatformText::tr(
+                    "set packages.source to pgdg; for a new cluster, you can remove postgres.version instead")));
         const QString timescale = QStringLiteral("timescaledb");
         if (!release->hasTimescale && project.postgres.extensions.contains(timescale)
             && !platform.extensionPackages.contains(timescale))
@@ -147,8 +155,10 @@ QString supportedSystems()
     QStringList systems;
     for (const Family *family : families()) {
         QStringList versions;
-        for (const Release &release : family->releases)
-            versions << release.version;
+        for (const Release &release : family->releases) {
+            if (release.oldEtcd.isEmpty())
+                versions << release.version;
+        }
         systems << family->name + QLatin1Char(' ') + versions.join(QStringLiteral(", "));
     }
     return systems.join(QStringLiteral("; "));

@@ -4,6 +4,8 @@
 #include "core/facts/facts.h"
 #include "core/project/services.h"
 
+#include <QVersionNumber>
+
 #include <vector>
 
 namespace howdah {
@@ -69,8 +71,9 @@ struct Platform {
     MonitoringPrograms monitoring;
     /// HostFacts::candidates has every offered package that was asked for, not only upgrades, and package files have their names.
     bool listsAllCandidates = false;
-    QString pgbouncerProgram; ///< absolute path
-    QString oldPgbouncer;     ///< version that the system itself offers, if the pooler cannot use it
+    QString pgbouncerProgram;                    ///< absolute path
+    QMap<Component, QVersionNumber> ownVersions; ///< of the release's own packages, as far as they are known
+    qint64 memoryForPackages = 0; ///< bytes; with less, the package manager may be killed. 0 = no special need
 
     [[nodiscard]] QStringList packagesOf(Component component) const { return packages.value(component); }
     [[nodiscard]] QStringList packagesOf(const ClusterService &service) const
@@ -84,7 +87,7 @@ struct Platform {
 /// Blocked when the OS is not supported, naming what is.
 [[nodiscard]] Result<Platform> platformFor(const Project &project, const OsFacts &os);
 
-/// "Debian 12, 13; Ubuntu 22.04, …"
+/// "Debian 12, 13; Ubuntu 24.04, …": without releases that need a custom package source.
 [[nodiscard]] QString supportedSystems();
 
 /// One for each supported release.

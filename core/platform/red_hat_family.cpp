@@ -68,6 +68,8 @@ Platform everyRelease()
     common.haproxySocket = QStringLiteral("/run/haproxy.sock");
     common.haproxyLog = QStringLiteral("stdout format short local0");
     common.packagesRestartServices = true;
+    // dnf needs more than 500 MB to read EPEL's metadata. A host with 2 GiB reports less, because of the crash kernel.
+    common.memoryForPackages = 1536LL * 1024 * 1024;
     common.timeUnit = QStringLiteral("chronyd.service");
     common.localePackage = QStringLiteral("glibc-langpack-%1");
     common.repositoryFile = QStringLiteral("/etc/yum.repos.d/howdah.repo");

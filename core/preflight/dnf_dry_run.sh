@@ -5,6 +5,7 @@
 # installed later does not.
 . core/plan/recipes/packages/developer_repository.sh
 . core/resource/scripts/renamed_package.sh
+. core/resource/scripts/run_dnf.sh
 libraries=$1
 shift
 directory=$(mktemp -d -p /run howdah-check.XXXXXX)
@@ -14,7 +15,7 @@ export LC_ALL=C.UTF-8
 [ -z "$libraries" ] || libraries=$(developer_repository)
 [ -z "$libraries" ] || set -- "--setopt=$libraries.enabled=1" "$@"
 resolve() {
-    dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
+    run_dnf --assumeno --setopt=install_weak_deps=False --setopt='*.repo_gpgcheck=0' --setopt='*.module_hotfixes=1' \
         --setopt="reposdir=/etc/yum.repos.d,$directory" "$@" 2>&1 || :
 }
 output=$(resolve "$@") asked=$*

@@ -1,8 +1,8 @@
 #include "core/preflight/fact_checks.h"
 
-#include "core/facts/host/upstream_version.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/recipes/packages/additional_sources.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
 #include "core/project/availability/pooler.h"
@@ -13,16 +13,6 @@
 namespace howdah {
 
 namespace {
-
-/// Does the host know any package that is not installed? A fresh image has no lists until its first `apt-get update`.
-bool hasLists(const HostFacts &facts)
-{
-    for (auto it = facts.candidates.begin(); it != facts.candidates.end(); ++it) {
-        if (!facts.installed.contains(it.key()))
-            return true;
-    }
-    return false;
-}
 
 /// The repository file that the plan lays down; "" = the packages come from the distribution.
 QString sourceFile(const Platform &platform)
@@ -84,10 +74,10 @@ void checkHost(const PreflightInput &input, const Host &host, const HostFacts &f
     else if (unknown.isEmpty())
         items.ok(host.name, "packages",
                  PreflightText::tr("all packages are available (%1 to install)").arg(missing.size()));
-    else if (!hasLists(facts))
+    else if (!facts.hasAllPackageLists)
         items.notChecked(
             host.name, "packages",
-            PreflightText::tr("the host has no package lists yet; the deployment will download them first"),
+            PreflightText::tr("the host has not downloaded all package lists yet; the deployment will do that first"),
             PreflightText::tr("to verify the packages now, run apt-get update on %1 and repeat the checks")
                 .arg(host.name));
     else if ((!source.isEmpty() && facts.file(source).kind != FileKind::File) || addsRepository)
@@ -102,31 +92,31 @@ void checkHost(const PreflightInput &input, const Host &host, const HostFacts &f
                           .arg(unknown.size() == 1 ? PreflightText::tr("it") : PreflightText::tr("them")));
 }
 
-/// Installed, or else offered by the distribution. A source that the deployment has yet to add is not known.
-bool isOlderThan(const QVersionNumber &fixed, Component component, const Platform &platform, const HostFacts &facts)
+void checkKnownDefects(const PreflightInput &input, const Host &host, const HostFacts &facts, PreflightItems &items)
 {
-    const QString package = platform.packagesOf(component).value(0);
-    const QString offered =
-        platform.source == PackageSource::Distribution ? facts.candidates.value(package) : QString();
-    const QVersionNumber version = upstreamVersion(facts.installed.value(package, offered));
-    return !version.isNull() && version < fixed;
-}
-
-void checkKnownDefects(const Project &project, const Host &host, const HostFacts &facts, PreflightItems &items)
-{
+    const Project &project = input.project;
     const Result<Platform> platform = platformFor(project, facts.os);
     if (!platform)
         return;
+    const auto isOlderThan = [&](const QVersionNumber &fixed, Component component) {
+        const QVersionNumber version = packagedVersion(project, input.inputs, *platform, facts, component);
+        return !version.isNull() && version < fixed;
+    };
     const QString hint = PreflightText::tr("install a later version, for example with packages.source set to pgdg");
-    if (runsPooler(project, host) && project.pooler.mode == PoolMode::Transaction
-        && isOlderThan({1, 22, 1}, Component::PgBouncer, *platform, facts))
+    const bool poolsTransactions = runsPooler(project, host) && project.pooler.mode == PoolMode::Transaction;
+    if (poolsTransactions && isOlderThan({1, 26, 2}, Component::PgBouncer))
+        items.warning(host.name, "package-defect",
+                      PreflightText::tr("with PgBouncer before 1.26.2, a client in transaction mode can run SQL as "
+                                        "another user (CVE-2026-145683), unless the package has a backported fix"),
+                      PreflightText::tr("install a fixed package, or set pooler.mode to session"));
+    if (poolsTransactions && isOlderThan({1, 22, 1}, Component::PgBouncer))
         items.warning(host.name, "package-defect",
                       PreflightText::tr("PgBouncer before 1.22.1 can keep a server connection after COPY, which "
                                         "exhausts the pool and prevents a pause"),
                       hint);
     const bool usesSftp = std::ranges::any_of(repositoriesOf(project),
                                               [](const Repository &one) { return one.type == RepositoryType::Sftp; });
-    if (host.has(Role::Postgres) && usesSftp && isOlderThan({2, 59}, Component::PgBackRest, *platform, facts))
+    if (host.has(Role::Postgres) && usesSftp && isOlderThan({2, 59}, Component::PgBackRest))
         items.warning(host.name, "package-defect",
                       PreflightText::tr(
                           "with pgBackRest before 2.59, a long backup fails if the SFTP server closes an idle session"),
@@ -140,7 +130,7 @@ void fact_check::packages(const PreflightInput &input, PreflightItems &items)
     for (const Host &host : input.project.hosts) {
         if (const auto facts = input.facts.constFind(host.name); facts != input.facts.constEnd()) {
             checkHost(input, host, *facts, items);
-            checkKnownDefects(input.project, host, *facts, items);
+            checkKnownDefects(input, host, *facts, items);
         }
     }
 }

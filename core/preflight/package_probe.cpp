@@ -42,6 +42,7 @@ struct Question {
     QStringList missing;
     QByteArray sources;
     bool needsLibraries = false;
+    QString pgdgRelease{}; ///< "9.6"; empty if the source is another one, or the system has no minor release
 };
 
 std::optional<Question> questionFor(const Project &project, const PlanInputs &inputs, const Host &host,
@@ -67,6 +68,8 @@ std::optional<Question> questionFor(const Project &project, const PlanInputs &in
         host.has(Role::Postgres) && std::any_of(extensions.begin(), extensions.end(), [&](const QString &extension) {
             return platform->needDeveloperLibraries.contains(extension);
         });
+    if (platform->source == PackageSource::Pgdg && facts.os.versionId.contains(u'.'))
+        question.pgdgRelease = facts.os.versionId;
     return question;
 }
 
@@ -88,9 +91,18 @@ void ask(const Question &question, Transport &transport, const std::stop_token &
     if (said.contains(QLatin1String("Operation aborted")) || said.contains(QLatin1String("Nothing to do")))
         return items.ok(host, "packages",
                         PreflightText::tr("all packages are available (%1 to install)").arg(question.missing.size()));
+    if (said.contains(QLatin1String("howdah-error dnf-killed")) || said.contains(QLatin1String("MemoryError")))
+        return items.problem(host, "packages",
+                             PreflightText::tr("dnf was killed, probably because it ran out of memory"),
+                             PreflightText::tr("provide at least 2 GiB, or add swap space"));
+    const bool lacksDependency = said.contains(QLatin1String("nothing provides")) && !question.pgdgRelease.isEmpty();
     items.problem(host, "packages", PreflightText::tr("dnf cannot install the packages: %1").arg(complaintIn(said)),
-                  PreflightText::tr("fix the host's package sources (/etc/yum.repos.d), or configure another one with "
-                                    "packages.source: custom"));
+                  lacksDependency
+                      ? PreflightText::tr("PGDG builds for the newest minor release. Update the host, or define PGDG's "
+                                          "repositories in /etc/yum.repos.d with rhel-%1 in their addresses")
+                            .arg(question.pgdgRelease)
+                      : PreflightText::tr("fix the host's package sources (/etc/yum.repos.d), or configure another one "
+                                          "with packages.source: custom"));
 }
 
 } // namespace

@@ -7,7 +7,6 @@
 #include "core/preflight/preflight_text.h"
 #include "core/project/layout/disk_layout.h"
 
-#include <QRegularExpression>
 #include <QSet>
 
 #include <algorithm>
@@ -71,8 +70,6 @@ void checkSystem(const Project &project, const Host &host, const HostFacts &fact
 /// The device that will hold the data once it is formatted; its other properties are the planner's to judge.
 void checkDevice(const Host &host, const HostFacts &facts, const QString &mountPoint, PreflightItems &items)
 {
-    static const QRegularExpression instanceStorage(
-        QStringLiteral("Instance Storage|NVMe Direct Disk|EphemeralDisk|^nvme_card\\d*$"));
     const BlockDevice *device = facts.device(host.devices.value(mountPoint));
     if (device == nullptr)
         return;
@@ -81,13 +78,6 @@ void checkDevice(const Host &host, const HostFacts &facts, const QString &mountP
                       PreflightText::tr("device %1 for %2 has a size of only %3")
                           .arg(device->path, mountPoint, size(device->size)),
                       PreflightText::tr("use a device of at least %1").arg(size(forData)));
-    else if (instanceStorage.match(device->model).hasMatch())
-        items.warning(
-            host.name, "disk",
-            PreflightText::tr("%1 for %2 is instance storage (%3), which is erased when the instance stops")
-                .arg(device->path, mountPoint, device->model),
-            PreflightText::tr(
-                "Use a persistent volume, unless it is acceptable for every member to lose its data when it stops."));
     else if (host.devices.value(mountPoint).startsWith(QLatin1String("/dev/nvme")))
         items.warning(
             host.name, "disk",

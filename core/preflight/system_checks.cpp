@@ -30,11 +30,17 @@ void checkOs(const Project &project, const Host &host, const HostFacts &facts, P
     items.ok(facts.host, "os", QStringLiteral("%1, %2%3").arg(facts.os.prettyName, facts.os.architecture, postgres));
 }
 
-void checkMemory(const Host &host, const HostFacts &facts, PreflightItems &items)
+void checkMemory(const Project &project, const Host &host, const HostFacts &facts, PreflightItems &items)
 {
+    const qint64 forPackages = platformFor(project, facts.os).value_or(Platform()).memoryForPackages;
     const QString has = PreflightText::tr("%1 of memory, %2 cores").arg(size(facts.memory)).arg(facts.cores);
     if (facts.memory <= 0)
         items.notChecked(host.name, "memory", PreflightText::tr("could not determine the host's memory size"));
+    else if (facts.memory < forPackages && (facts.memory >= leastMemory || !host.has(Role::Postgres)))
+        items.warning(host.name, "memory",
+                      PreflightText::tr("%1 can run out of memory when it installs or updates packages (%2)")
+                          .arg(facts.packageManager, has),
+                      PreflightText::tr("provide at least 2 GiB, or add swap space"));
     else if (facts.memory >= leastMemory)
         items.ok(host.name, "memory", has);
     else if (host.has(Role::Postgres))
@@ -79,16 +85,16 @@ void checkSorting(const PreflightInput &input, PreflightItems &items)
     const HostFacts *first = nullptr;
     for (const Host *member : input.project.withRole(Role::Postgres)) {
         const auto facts = input.facts.constFind(member->name);
-        if (facts == input.facts.constEnd() || facts->libc.isEmpty() || facts->control.isEmpty()
-            || sortsEverywhereAlike(locale))
+        if (facts == input.facts.constEnd() || facts->libc.isEmpty() || facts->control.isEmpty())
             continue;
         if (first == nullptr)
             first = &*facts;
-        else if (facts->libc != first->libc)
+        else if (maySortDifferently(locale, facts->libc, first->libc))
             items.warning(
                 member->name, "sorting",
-                PreflightText::tr("this host has %1 but %2 has %3, and these versions sort text differently in locale "
-                                  "%4: after a switchover or failover, index scans can miss existing rows")
+                PreflightText::tr(
+                    "this host has %1 but %2 has %3, and these versions can sort text differently in locale "
+                    "%4: after a switchover or failover, index scans can miss existing rows")
                     .arg(facts->libc, first->host, first->libc, locale),
                 PreflightText::tr(
                     "use the same operating system release on all members, then run REINDEX DATABASE on the leader"));
@@ -104,7 +110,7 @@ void fact_check::system(const PreflightInput &input, PreflightItems &items)
         if (facts == input.facts.constEnd())
             continue;
         checkOs(input.project, host, *facts, items);
-        checkMemory(host, *facts, items);
+        checkMemory(input.project, host, *facts, items);
         checkReboot(input.project, *facts, items);
         checkPackageManager(*facts, items);
     }

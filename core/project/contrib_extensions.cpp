@@ -34,6 +34,7 @@ bool isContribExtension(const QString &name)
                                        QStringLiteral("pg_freespacemap"),
                                        QStringLiteral("pg_logicalinspect"),
                                        QStringLiteral("pg_prewarm"),
+                                       QStringLiteral("pg_stash_advice"),
                                        QStringLiteral("pg_stat_statements"),
                                        QStringLiteral("pg_surgery"),
                                        QStringLiteral("pg_trgm"),

@@ -152,7 +152,8 @@ enum class Tuning {
 };
 
 struct PostgresSettings {
-    int version = 0; ///< major; 0 = what the package source offers
+    int version = 0;     ///< major; 0 = what the package source offers
+    int pgdgVersion = 0; ///< what PGDG is asked for if `version` is 0; 0 = the version that the platform table names
     int port = 5432;
     QString
         dataParent; ///< absolute; data in <dataParent>/data_<cluster>. "" = home of postgres as the OS family has it

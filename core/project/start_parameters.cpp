@@ -6,7 +6,7 @@ namespace howdah {
 
 bool needsRestart(const QString &setting)
 {
-    // What `postgres --describe-config` of versions 15 and 17 calls POSTMASTER, and what version 18 added to that.
+    // What `postgres --describe-config` of versions 15 and 17 calls POSTMASTER, and what versions 18 and 19 added to that.
     static const QSet<QString> settings{
         QStringLiteral("archive_mode"),
         QStringLiteral("autovacuum_freeze_max_age"),
@@ -23,6 +23,7 @@ bool needsRestart(const QString &setting)
         QStringLiteral("event_source"),
         QStringLiteral("external_pid_file"),
         QStringLiteral("hba_file"),
+        QStringLiteral("hosts_file"),
         QStringLiteral("hot_standby"),
         QStringLiteral("huge_page_size"),
         QStringLiteral("huge_pages"),
@@ -41,6 +42,7 @@ bool needsRestart(const QString &setting)
         QStringLiteral("max_notify_queue_pages"),
         QStringLiteral("max_pred_locks_per_transaction"),
         QStringLiteral("max_prepared_transactions"),
+        QStringLiteral("max_repack_replication_slots"),
         QStringLiteral("max_replication_slots"),
         QStringLiteral("max_wal_senders"),
         QStringLiteral("max_worker_processes"),

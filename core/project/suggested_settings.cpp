@@ -7,6 +7,7 @@ Project projectWithSuggestedSettings(FailoverPreset preset)
     Project project = newProject();
     applyPreset(preset, project.patroni);
     project.patroni.selfFencing = true;
+    project.postgres.pgdgVersion = 18; // the newest release that the support matrix lists as run
     project.postgres.privateDatabases = true;
     project.postgres.tuning = Tuning::Scaled;
     project.backup.test.timeLimitMinutes = suggestedTestMinutes;

@@ -3283,6 +3283,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Backup or restore without progress (s)</source>
         <translation>Ohne Fortschritt (s)</translation>
     </message>
+    <message>
+        <source>Backups: %1 contains pages with checksum errors, which can block the expiry of older backups.</source>
+        <translation>Backups: %1 enthält Seiten mit Prüfsummenfehlern, was das Verfallen älterer Backups blockieren kann.</translation>
+    </message>
+    <message>
+        <source>expire-auto is off, and from pgBackRest 2.60 on, expire refuses to make it the oldest backup</source>
+        <translation>expire-auto ist ausgeschaltet, und ab pgBackRest 2.60 lehnt expire es ab, dieses Backup zum ältesten zu machen</translation>
+    </message>
+    <message>
+        <source>When you no longer need the older backups, run pgbackrest expire with --no-checksum-page-error.</source>
+        <translation>Wenn Sie die älteren Backups nicht mehr brauchen, führen Sie pgbackrest expire mit --no-checksum-page-error aus.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -4647,10 +4659,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%2 benötigt %1, das in keinem Repository des Hosts verfügbar ist</translation>
     </message>
     <message>
-        <source>EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again.</source>
-        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all). Aktivieren Sie es und versuchen Sie es dann erneut.</translation>
-    </message>
-    <message>
         <source>a package repository is signed with a key that the host does not have</source>
         <translation>ein Paket-Repository ist mit einem Schlüssel signiert, den der Host nicht hat</translation>
     </message>
@@ -4801,14 +4809,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the object store denied access</source>
         <translation>der Objektspeicher hat den Zugriff verweigert</translation>
-    </message>
-    <message>
-        <source>The access key needs list, read, write and delete permissions on the bucket and prefix.</source>
-        <translation>Der Zugriffsschlüssel benötigt für Bucket und Präfix die Berechtigungen zum Auflisten, Lesen, Schreiben und Löschen.</translation>
-    </message>
-    <message>
-        <source>Run howdahctl check to find the cause: the access key, the secret key, the host&apos;s clock or the bucket policy.</source>
-        <translation>Führen Sie howdahctl check aus, um die Ursache zu ermitteln: Zugriffsschlüssel, geheimer Schlüssel, Uhr des Hosts oder Bucket-Richtlinie.</translation>
     </message>
     <message>
         <source>Renew the certificate, or check the host&apos;s clock.</source>
@@ -5179,10 +5179,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Das Datenverzeichnis des Mitglieds stammt aus einem anderen etcd-Cluster. Untersuchen Sie das Verzeichnis, bevor Sie es verschieben.</translation>
     </message>
     <message>
-        <source>the object store rejected the access key or the secret key, or the key lacks permissions (HTTP 403)</source>
-        <translation>der Objektspeicher hat den Zugriffsschlüssel oder den geheimen Schlüssel abgelehnt, oder dem Schlüssel fehlen Berechtigungen (HTTP 403)</translation>
-    </message>
-    <message>
         <source>If the server is Patroni, run systemctl reload for the Patroni unit on that host to reload the certificate. Then try again.</source>
         <translation>Wenn der Server Patroni ist, führen Sie auf diesem Host systemctl reload für die Patroni-Unit aus, um das Zertifikat neu zu laden. Versuchen Sie es dann erneut.</translation>
     </message>
@@ -5437,14 +5433,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>keepalived takes it only while HAProxy and the pooler are running. Check them with howdahctl status.</source>
         <translation>keepalived übernimmt sie nur, solange HAProxy und der Pooler laufen. Prüfen Sie beide mit howdahctl status.</translation>
-    </message>
-    <message>
-        <source>PgBouncer %1 was installed, but the pooler requires %2 or later</source>
-        <translation>PgBouncer %1 wurde installiert, aber der Pooler erfordert %2 oder neuer</translation>
-    </message>
-    <message>
-        <source>Install a newer pgbouncer package, or set pooler.enabled to false.</source>
-        <translation>Installieren Sie ein neueres pgbouncer-Paket oder setzen Sie pooler.enabled auf false.</translation>
     </message>
     <message>
         <source>PgBouncer cannot listen on port %1, which another process uses</source>
@@ -5845,6 +5833,78 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the backup needs WAL segment %1, but archiving does not advance</source>
         <translation>das Backup benötigt das WAL-Segment %1, aber die Archivierung kommt nicht voran</translation>
+    </message>
+    <message>
+        <source>no intact backup leads to the target: %1</source>
+        <translation>kein intaktes Backup führt zum Ziel: %1</translation>
+    </message>
+    <message>
+        <source>To continue with those pages, repeat a restore with --allow-bad-pages. Repeat a deployment as it is: it then shows the loss and requires the cluster name (--confirm).</source>
+        <translation>Um mit diesen Seiten fortzufahren, wiederholen Sie eine Wiederherstellung mit --allow-bad-pages. Eine Bereitstellung wiederholen Sie unverändert: Sie zeigt dann den Verlust und verlangt den Clusternamen (--confirm).</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on this host uses %1, but the leader&apos;s indexes were built with %2</source>
+        <translation>PostgreSQL verwendet auf diesem Host %1, aber die Indizes des Leaders wurden mit %2 erstellt</translation>
+    </message>
+    <message>
+        <source>No data was copied. Use the leader&apos;s operating system release. To change the release, deploy a new cluster and move the databases with howdahctl migrate.</source>
+        <translation>Es wurden keine Daten kopiert. Verwenden Sie die Betriebssystemversion des Leaders. Um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um.</translation>
+    </message>
+    <message>
+        <source>%1 was installed, but the cluster requires version %2 or later</source>
+        <translation>%1 wurde installiert, aber der Cluster erfordert Version %2 oder neuer</translation>
+    </message>
+    <message>
+        <source>Install a later version (PGDG has one), and deploy again. howdahctl plan names the setting that requires it.</source>
+        <translation>Installieren Sie eine neuere Version (PGDG hat eine), und wiederholen Sie die Bereitstellung. howdahctl plan nennt die Einstellung, die sie erfordert.</translation>
+    </message>
+    <message>
+        <source>%1 was installed, but the other members require a version before %2</source>
+        <translation>%1 wurde installiert, aber die anderen Mitglieder erfordern eine Version vor %2</translation>
+    </message>
+    <message>
+        <source>Update the other members first, or install their version on this host. Then deploy again.</source>
+        <translation>Aktualisieren Sie zuerst die anderen Mitglieder, oder installieren Sie deren Version auf diesem Host. Wiederholen Sie dann die Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>dnf was killed, probably because it ran out of memory</source>
+        <translation>dnf wurde beendet, wahrscheinlich wegen Speichermangels</translation>
+    </message>
+    <message>
+        <source>Provide at least 2 GiB of memory, or add swap space. Then try again.</source>
+        <translation>Stellen Sie mindestens 2 GiB Arbeitsspeicher bereit, oder richten Sie Swap ein. Versuchen Sie es dann erneut.</translation>
+    </message>
+    <message>
+        <source>EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again. PGDG&apos;s packages can also require the newest minor release of the system; howdahctl check shows what to do.</source>
+        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all). Aktivieren Sie es und versuchen Sie es erneut. Die Pakete von PGDG können auch die neueste Nebenversion des Systems erfordern; howdahctl check zeigt, was zu tun ist.</translation>
+    </message>
+    <message>
+        <source>the instance has no IAM role for the object store</source>
+        <translation>die Instanz hat keine IAM-Rolle für den Objektspeicher</translation>
+    </message>
+    <message>
+        <source>Attach a role with access to the bucket to every member, or set backup.s3.credentials to keys and store an access key.</source>
+        <translation>Weisen Sie jedem Mitglied eine Rolle mit Zugriff auf den Bucket zu, oder setzen Sie backup.s3.credentials auf keys und speichern Sie einen Zugriffsschlüssel.</translation>
+    </message>
+    <message>
+        <source>the host cannot get an IAM role from the instance metadata service</source>
+        <translation>der Host erhält vom Metadatendienst der Instanz keine IAM-Rolle</translation>
+    </message>
+    <message>
+        <source>Enable the instance&apos;s metadata service. Outside EC2, set backup.s3.credentials to keys and store an access key.</source>
+        <translation>Aktivieren Sie den Metadatendienst der Instanz. Außerhalb von EC2 setzen Sie backup.s3.credentials auf keys und speichern einen Zugriffsschlüssel.</translation>
+    </message>
+    <message>
+        <source>The access key or the instance role needs list, read, write and delete permissions on the bucket and prefix.</source>
+        <translation>Der Zugriffsschlüssel oder die Instanzrolle braucht die Rechte zum Auflisten, Lesen, Schreiben und Löschen für Bucket und Präfix.</translation>
+    </message>
+    <message>
+        <source>the object store rejected the credentials, or they lack permissions (HTTP 403)</source>
+        <translation>der Objektspeicher hat die Zugangsdaten abgelehnt, oder ihnen fehlen Rechte (HTTP 403)</translation>
+    </message>
+    <message>
+        <source>With an access key, run howdahctl check to find the cause. With an instance role, check the role&apos;s policy, the bucket policy and the host&apos;s clock.</source>
+        <translation>Mit einem Zugriffsschlüssel finden Sie die Ursache mit howdahctl check. Mit einer Instanzrolle prüfen Sie die Richtlinie der Rolle, die Bucket-Richtlinie und die Uhr des Hosts.</translation>
     </message>
 </context>
 <context>
@@ -6368,6 +6428,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>In that database, run: REINDEX DATABASE CONCURRENTLY %1; %2.</source>
         <translation>Führen Sie in dieser Datenbank Folgendes aus: REINDEX DATABASE CONCURRENTLY %1; %2.</translation>
+    </message>
+    <message>
+        <source>Consumers cannot connect to %1, because output_plugin_libraries on %2 does not list its plugin %3.</source>
+        <translation>Konsumenten können %1 nicht verwenden, weil output_plugin_libraries auf %2 das Plugin %3 nicht enthält.</translation>
+    </message>
+    <message>
+        <source>Deploy to add the plugin. If the project sets that parameter, add it there first.</source>
+        <translation>Eine Bereitstellung fügt das Plugin hinzu. Falls das Projekt diesen Parameter setzt, ergänzen Sie es zuerst dort.</translation>
     </message>
 </context>
 <context>
@@ -10311,6 +10379,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>It starts from that member’s files and downloads only what differs. Without those files: %1</source>
         <translation>Sie geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede. Ohne diese Dateien: %1</translation>
     </message>
+    <message>
+        <source>Backup %1 has pages with checksum errors. They are restored as they are, and the result names them.</source>
+        <translation>Backup %1 hat Seiten mit Prüfsummenfehlern. Sie werden unverändert wiederhergestellt, und das Ergebnis nennt sie.</translation>
+    </message>
+    <message>
+        <source>every backup that leads to this target has pages with checksum errors, including %1</source>
+        <translation>jedes Backup, das zu diesem Ziel führt, hat Seiten mit Prüfsummenfehlern, auch %1</translation>
+    </message>
+    <message>
+        <source>to restore it with those pages, allow corrupt pages (--allow-bad-pages)</source>
+        <translation>um es mit diesen Seiten wiederherzustellen, erlauben Sie beschädigte Seiten (--allow-bad-pages)</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -10361,14 +10441,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>use the same OS release on all members, or set packages.source to pgdg and set postgres.version</source>
         <translation>verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion, oder setzen Sie packages.source auf pgdg und legen Sie postgres.version fest</translation>
-    </message>
-    <message>
-        <source>%1 has %2 and %3 has %4, which sort locale %5 differently; after a switchover, index scans could miss existing rows</source>
-        <translation>%1 hat %2 und %3 hat %4, die für die Locale %5 unterschiedlich sortieren; nach einem Switchover könnten Index-Scans vorhandene Zeilen übersehen</translation>
-    </message>
-    <message>
-        <source>use the same OS release on all members; for a new cluster, you can set postgres.locale to C.UTF-8 instead</source>
-        <translation>verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion; bei einem neuen Cluster können Sie stattdessen postgres.locale auf C.UTF-8 setzen</translation>
     </message>
     <message>
         <source>restricts logins of the superuser postgres to the members, and rejects them from client networks and through load balancers</source>
@@ -10793,10 +10865,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>prevents dnf-automatic from updating the cluster&apos;s packages</source>
         <translation>verhindert, dass dnf-automatic die Pakete des Clusters aktualisiert</translation>
-    </message>
-    <message>
-        <source>Reset ALTER SYSTEM overrides</source>
-        <translation>Mit ALTER SYSTEM überschriebene Werte zurücksetzen</translation>
     </message>
     <message>
         <source>Reset %1, which is overridden to %2 on %3 (cluster value: %4)</source>
@@ -11637,14 +11705,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>mit postgres.listen: cluster lauscht ein Mitglied nur auf 127.0.0.1 und seiner cluster_address</translation>
     </message>
     <message>
-        <source>pgBackRest %1 on %2 cannot use bucket %3, because its name contains a dot</source>
-        <translation>pgBackRest %1 auf %2 kann den Bucket %3 nicht verwenden, weil dessen Name einen Punkt enthält</translation>
-    </message>
-    <message>
-        <source>set backup.s3.bucket to a bucket without a dot, or install pgBackRest 2.58 or later</source>
-        <translation>setzen Sie backup.s3.bucket auf einen Bucket ohne Punkt oder installieren Sie pgBackRest 2.58 oder neuer</translation>
-    </message>
-    <message>
         <source>check /proc/net/tcp for ports %1</source>
         <translation>/proc/net/tcp auf die Ports %1 prüfen</translation>
     </message>
@@ -11875,22 +11935,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Remove %1</source>
         <translation>%1 entfernen</translation>
-    </message>
-    <message>
-        <source>pgBackRest %1 on %2 is too old for an SFTP repository, which requires 2.48 or later</source>
-        <translation>pgBackRest %1 auf %2 ist zu alt für ein SFTP-Repository, das 2.48 oder neuer erfordert</translation>
-    </message>
-    <message>
-        <source>install a later pgBackRest on every member (PGDG has one), or change %1</source>
-        <translation>installieren Sie auf jedem Mitglied ein neueres pgBackRest (bei PGDG erhältlich) oder ändern Sie %1</translation>
-    </message>
-    <message>
-        <source>pgBackRest %1 on %2 cannot restore the cluster&apos;s block incremental backups</source>
-        <translation>pgBackRest %1 auf %2 kann die blockinkrementellen Backups des Clusters nicht wiederherstellen</translation>
-    </message>
-    <message>
-        <source>install the pgBackRest version of the other members on %1</source>
-        <translation>installieren Sie auf %1 die pgBackRest-Version der anderen Mitglieder</translation>
     </message>
     <message>
         <source>Read the stanza from %1</source>
@@ -12369,16 +12413,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>lässt die Verbindungen zu Replikaten auf diesen nicht erreichbaren Load-Balancern nicht auslaufen: %1</translation>
     </message>
     <message>
-        <source>Patroni %1 on %2 does not support %3, which requires version %4 or later</source>
-        <translation>Patroni %1 auf %2 unterstützt %3 nicht; dafür ist Version %4 oder neuer erforderlich</translation>
-    </message>
-    <message>
         <source>restart Patroni on %1 to use the installed version, %2: howdahctl update PROJECT</source>
         <translation>starten Sie Patroni auf %1 neu, um die installierte Version %2 zu verwenden: howdahctl update PROJECT</translation>
-    </message>
-    <message>
-        <source>install a later Patroni on every member (PGDG has one), or set %1 to %2</source>
-        <translation>installieren Sie auf jedem Mitglied ein neueres Patroni (bei PGDG erhältlich) oder setzen Sie %1 auf %2</translation>
     </message>
     <message>
         <source>Wait until Patroni has loaded the new %1</source>
@@ -12387,22 +12423,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>poll pg_file_settings for %1</source>
         <translation>pg_file_settings nach %1 abfragen</translation>
-    </message>
-    <message>
-        <source>the pooler requires PgBouncer %1 or later, but %2 can only install %3</source>
-        <translation>der Pooler erfordert PgBouncer %1 oder neuer, aber auf %2 lässt sich nur %3 installieren</translation>
-    </message>
-    <message>
-        <source>the pooler requires PgBouncer %1 or later, but %2 has %3</source>
-        <translation>der Pooler erfordert PgBouncer %1 oder neuer, aber %2 hat %3</translation>
-    </message>
-    <message>
-        <source>install a newer pgbouncer package on %1, for example from the PGDG repository; use a load balancer with Debian 13 or Ubuntu 24.04; or set pooler.enabled to false</source>
-        <translation>installieren Sie auf %1 ein neueres Paket pgbouncer, zum Beispiel aus dem PGDG-Repository; verwenden Sie einen Load-Balancer mit Debian 13 oder Ubuntu 24.04; oder setzen Sie pooler.enabled auf false</translation>
-    </message>
-    <message>
-        <source>Remove the temporary systemd preset, and check the version of PgBouncer</source>
-        <translation>Temporäres systemd-Preset entfernen und Version von PgBouncer prüfen</translation>
     </message>
     <message>
         <source>pooler port %1 on %2 is already in use by %3</source>
@@ -13121,14 +13141,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>führen Sie howdahctl renew PROJECT mit gesetztem backup.from_replica aus, damit die Zertifikate der Mitglieder neue Namen erhalten</translation>
     </message>
     <message>
-        <source>pgBackRest %1 on %2 cannot verify the certificate of a replica that is addressed by its IP address</source>
-        <translation>pgBackRest %1 auf %2 kann das Zertifikat eines Replikats nicht prüfen, das über seine IP-Adresse angesprochen wird</translation>
-    </message>
-    <message>
-        <source>install pgBackRest 2.53 or later on every member (PGDG has it), or turn off backup.from_replica</source>
-        <translation>installieren Sie pgBackRest 2.53 oder neuer auf jedem Mitglied (bei PGDG erhältlich), oder schalten Sie backup.from_replica aus</translation>
-    </message>
-    <message>
         <source>Set up the backup server</source>
         <translation>Backup-Server einrichten</translation>
     </message>
@@ -13151,6 +13163,114 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>declare %1 as its owner again, or first create %2 and run REASSIGN OWNED in that database</source>
         <translation>tragen Sie wieder %1 als Eigentümer ein, oder legen Sie zuerst %2 an und führen Sie in dieser Datenbank REASSIGN OWNED aus</translation>
+    </message>
+    <message>
+        <source>%1 has %2 and %3 has %4, which can sort locale %5 differently; after a switchover, index scans could miss existing rows</source>
+        <translation>%1 hat %2 und %3 hat %4, die in der Locale %5 unterschiedlich sortieren können; nach einer Umschaltung könnten Index-Scans vorhandene Zeilen übersehen</translation>
+    </message>
+    <message>
+        <source>use the OS release of %1; to change the release, deploy a new cluster and move the databases with howdahctl migrate</source>
+        <translation>verwenden Sie die Betriebssystemversion von %1; um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um</translation>
+    </message>
+    <message>
+        <source>use the same OS release on all members, or set postgres.locale to C</source>
+        <translation>verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion, oder setzen Sie postgres.locale auf C</translation>
+    </message>
+    <message>
+        <source>puts %1 of %2 on instance storage (%3, %4), which is erased when the instance stops</source>
+        <translation>legt %1 von %2 auf Instanzspeicher (%3, %4), der beim Stoppen der Instanz gelöscht wird</translation>
+    </message>
+    <message>
+        <source>use a persistent volume, unless the member may lose its data whenever it stops</source>
+        <translation>verwenden Sie ein dauerhaftes Volume, außer das Mitglied darf bei jedem Stopp seine Daten verlieren</translation>
+    </message>
+    <message>
+        <source>set %1 to %2</source>
+        <translation>setzen Sie %1 auf %2</translation>
+    </message>
+    <message>
+        <source>a cluster in which %1 runs version %2</source>
+        <translation>einem Cluster, in dem auf %1 Version %2 läuft</translation>
+    </message>
+    <message>
+        <source>the dot in the name of bucket %1</source>
+        <translation>dem Punkt im Namen des Buckets %1</translation>
+    </message>
+    <message>
+        <source>change %1</source>
+        <translation>ändern Sie %1</translation>
+    </message>
+    <message>
+        <source>an SFTP repository</source>
+        <translation>einem SFTP-Repository</translation>
+    </message>
+    <message>
+        <source>backups from a replica that is addressed by its IP address</source>
+        <translation>Backups von einem Replikat, das über seine IP-Adresse angesprochen wird</translation>
+    </message>
+    <message>
+        <source>the cluster&apos;s block incremental backups</source>
+        <translation>den blockinkrementellen Backups des Clusters</translation>
+    </message>
+    <message>
+        <source>install a later %1 (PGDG has one: set packages.source to pgdg)</source>
+        <translation>installieren Sie ein neueres %1 (PGDG hat eines: setzen Sie packages.source auf pgdg)</translation>
+    </message>
+    <message>
+        <source>install a later %1 (PGDG has one: set packages.source to pgdg), or %2</source>
+        <translation>installieren Sie ein neueres %1 (PGDG hat eines: setzen Sie packages.source auf pgdg), oder %2</translation>
+    </message>
+    <message>
+        <source>%1 %2 on %3 does not support %4, which requires version %5 or later</source>
+        <translation>%1 %2 auf %3 funktioniert nicht mit %4; dafür ist Version %5 oder neuer nötig</translation>
+    </message>
+    <message>
+        <source>%1 %2 on %3 cannot safely join %4</source>
+        <translation>%1 %2 auf %3 läuft nicht zuverlässig in %4</translation>
+    </message>
+    <message>
+        <source>update %1 on the other members first, or install a version before %2 on %3</source>
+        <translation>aktualisieren Sie zuerst %1 auf den anderen Mitgliedern, oder installieren Sie auf %3 eine Version vor %2</translation>
+    </message>
+    <message>
+        <source>Check the installed versions</source>
+        <translation>Installierte Versionen prüfen</translation>
+    </message>
+    <message>
+        <source>Check the version of %1</source>
+        <translation>Version von %1 prüfen</translation>
+    </message>
+    <message>
+        <source>Remove the temporary systemd preset</source>
+        <translation>Temporäres systemd-Preset entfernen</translation>
+    </message>
+    <message>
+        <source>Allow the output plugins on %1, if Patroni has not</source>
+        <translation>Ausgabe-Plugins auf %1 erlauben, falls Patroni es nicht getan hat</translation>
+    </message>
+    <message>
+        <source>Set output_plugin_libraries to %1 in the DCS</source>
+        <translation>output_plugin_libraries im DCS auf %1 setzen</translation>
+    </message>
+    <message>
+        <source>Correct ALTER SYSTEM settings</source>
+        <translation>ALTER-SYSTEM-Einstellungen korrigieren</translation>
+    </message>
+    <message>
+        <source>The backup has checksum errors in %1, pages %2. They remain unless WAL replay has overwritten them.</source>
+        <translation>Das Backup hat Prüfsummenfehler in %1, Seiten %2. Sie bleiben bestehen, sofern das Einspielen des WAL sie nicht überschrieben hat.</translation>
+    </message>
+    <message>
+        <source>The run log lists all %1 files with checksum errors.</source>
+        <translation>Das Laufprotokoll nennt alle %1 Dateien mit Prüfsummenfehlern.</translation>
+    </message>
+    <message>
+        <source>the rows of %1 in corrupt pages (%2)</source>
+        <translation>die Zeilen von %1 in beschädigten Seiten (%2)</translation>
+    </message>
+    <message>
+        <source>Allow the plugins of logical slots</source>
+        <translation>Plugins der logischen Slots erlauben</translation>
     </message>
 </context>
 <context>
@@ -13699,10 +13819,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1 liefert PostgreSQL %3 mit, nicht PostgreSQL %2</translation>
     </message>
     <message>
-        <source>remove postgres.version, or set packages.source to pgdg</source>
-        <translation>entfernen Sie postgres.version oder setzen Sie packages.source auf pgdg</translation>
-    </message>
-    <message>
         <source>%1 does not ship TimescaleDB</source>
         <translation>%1 liefert TimescaleDB nicht mit</translation>
     </message>
@@ -13729,6 +13845,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Remove haproxy.virtual_ip and list all load balancers in the connection string. The client then tries them in turn: %1</source>
         <translation>Entfernen Sie haproxy.virtual_ip und führen Sie alle Load-Balancer in der Verbindungszeichenfolge auf. Der Client probiert sie dann der Reihe nach: %1</translation>
+    </message>
+    <message>
+        <source>set packages.source to pgdg; for a new cluster, you can remove postgres.version instead</source>
+        <translation>setzen Sie packages.source auf pgdg; bei einem neuen Cluster können Sie stattdessen postgres.version entfernen</translation>
     </message>
 </context>
 <context>
@@ -14005,10 +14125,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>der Zugriffsschlüssel kann Objektversionen im Bucket %1 löschen: ein Angreifer, der ein Mitglied kompromittiert, kann alle Backups löschen</translation>
     </message>
     <message>
-        <source>revoke s3:DeleteObjectVersion from the access key; pgBackRest does not need it</source>
-        <translation>entziehen Sie dem Zugriffsschlüssel s3:DeleteObjectVersion; pgBackRest benötigt diese Berechtigung nicht</translation>
-    </message>
-    <message>
         <source>bucket %1 keeps deleted objects as versions, which the access key cannot delete</source>
         <translation>Bucket %1 bewahrt gelöschte Objekte als Versionen auf, die der Zugriffsschlüssel nicht löschen kann</translation>
     </message>
@@ -14247,10 +14363,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>all packages are available (%1 to install)</source>
         <translation>alle Pakete sind verfügbar (%1 zu installieren)</translation>
-    </message>
-    <message>
-        <source>the host has no package lists yet; the deployment will download them first</source>
-        <translation>der Host hat noch keine Paketlisten; die Bereitstellung lädt sie zuerst herunter</translation>
     </message>
     <message>
         <source>to verify the packages now, run apt-get update on %1 and repeat the checks</source>
@@ -14589,10 +14701,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>korrigieren Sie die Paketquellen des Hosts (/etc/yum.repos.d) oder konfigurieren Sie eine andere mit packages.source: custom</translation>
     </message>
     <message>
-        <source>this host has %1 but %2 has %3, and these versions sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
-        <translation>dieser Host hat %1, %2 dagegen %3, und diese Versionen sortieren Text in der Locale %4 unterschiedlich: Nach einem Switchover oder Failover können Index-Scans vorhandene Zeilen übersehen</translation>
-    </message>
-    <message>
         <source>use the same operating system release on all members, then run REINDEX DATABASE on the leader</source>
         <translation>verwenden Sie auf allen Mitgliedern dieselbe Betriebssystemversion und führen Sie dann REINDEX DATABASE auf dem Leader aus</translation>
     </message>
@@ -14663,14 +14771,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>deploy to restore the pgBackRest configuration; if the error persists, check this host&apos;s instance role and its route to the bucket</source>
         <translation>führen Sie eine Bereitstellung aus, um die pgBackRest-Konfiguration wiederherzustellen; bleibt der Fehler bestehen, prüfen Sie die Instanzrolle dieses Hosts und seine Route zum Bucket</translation>
-    </message>
-    <message>
-        <source>%1 for %2 is instance storage (%3), which is erased when the instance stops</source>
-        <translation>%1 für %2 ist Instanzspeicher (%3), der beim Stoppen der Instanz gelöscht wird</translation>
-    </message>
-    <message>
-        <source>Use a persistent volume, unless it is acceptable for every member to lose its data when it stops.</source>
-        <translation>Verwenden Sie ein persistentes Volume, es sei denn, jedes Mitglied darf beim Stoppen seine Daten verlieren.</translation>
     </message>
     <message>
         <source>the device for %1 is specified as %2, but NVMe device numbers can change after a reboot</source>
@@ -14783,6 +14883,50 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>check that ssh can log in to the host from a terminal</source>
         <translation>prüfen Sie in einem Terminal, ob sich ssh am Host anmelden kann</translation>
+    </message>
+    <message>
+        <source>revoke s3:DeleteObjectVersion from the access key, because pgBackRest does not need it; on MinIO, use a bucket with Object Lock</source>
+        <translation>entziehen Sie dem Zugriffsschlüssel s3:DeleteObjectVersion, da pgBackRest es nicht braucht; verwenden Sie bei MinIO einen Bucket mit Object Lock</translation>
+    </message>
+    <message>
+        <source>on MinIO, only Object Lock protects the versions in bucket %1</source>
+        <translation>bei MinIO schützt nur Object Lock die Versionen im Bucket %1</translation>
+    </message>
+    <message>
+        <source>check that the bucket has a default retention: mc retention info --default</source>
+        <translation>prüfen Sie, ob der Bucket eine Standard-Aufbewahrung hat: mc retention info --default</translation>
+    </message>
+    <message>
+        <source>the host has not downloaded all package lists yet; the deployment will do that first</source>
+        <translation>der Host hat noch nicht alle Paketlisten geladen; die Bereitstellung holt das zuerst nach</translation>
+    </message>
+    <message>
+        <source>with PgBouncer before 1.26.2, a client in transaction mode can run SQL as another user (CVE-2026-145683), unless the package has a backported fix</source>
+        <translation>mit PgBouncer vor 1.26.2 kann ein Client im Transaktionsmodus SQL als anderer Benutzer ausführen (CVE-2026-145683), sofern das Paket keine zurückportierte Korrektur hat</translation>
+    </message>
+    <message>
+        <source>install a fixed package, or set pooler.mode to session</source>
+        <translation>installieren Sie ein korrigiertes Paket, oder setzen Sie pooler.mode auf session</translation>
+    </message>
+    <message>
+        <source>dnf was killed, probably because it ran out of memory</source>
+        <translation>dnf wurde beendet, wahrscheinlich wegen Speichermangels</translation>
+    </message>
+    <message>
+        <source>provide at least 2 GiB, or add swap space</source>
+        <translation>stellen Sie mindestens 2 GiB bereit, oder richten Sie Swap ein</translation>
+    </message>
+    <message>
+        <source>PGDG builds for the newest minor release. Update the host, or define PGDG&apos;s repositories in /etc/yum.repos.d with rhel-%1 in their addresses</source>
+        <translation>PGDG baut für die neueste Nebenversion. Aktualisieren Sie den Host, oder definieren Sie die Repositorys von PGDG in /etc/yum.repos.d mit rhel-%1 in ihren Adressen</translation>
+    </message>
+    <message>
+        <source>%1 can run out of memory when it installs or updates packages (%2)</source>
+        <translation>%1 kann beim Installieren oder Aktualisieren von Paketen der Arbeitsspeicher ausgehen (%2)</translation>
+    </message>
+    <message>
+        <source>this host has %1 but %2 has %3, and these versions can sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
+        <translation>dieser Host hat %1, aber %2 hat %3, und diese Versionen können Text in der Locale %4 unterschiedlich sortieren: Nach einer Umschaltung oder einem Failover können Index-Scans vorhandene Zeilen übersehen</translation>
     </message>
 </context>
 <context>
@@ -15802,6 +15946,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Check whether your SSH agent or security key is waiting for a confirmation.</source>
         <translation>Prüfen Sie, ob Ihr SSH-Agent oder Sicherheitsschlüssel auf eine Bestätigung wartet.</translation>
+    </message>
+    <message>
+        <source>The cloud image of %1 does not allow this user to log in.</source>
+        <translation>Das Cloud-Image von %1 erlaubt diesem Benutzer die Anmeldung nicht.</translation>
+    </message>
+    <message>
+        <source>Set the SSH user (ssh.user) to %1.</source>
+        <translation>Setzen Sie den SSH-Benutzer (ssh.user) auf %1.</translation>
     </message>
 </context>
 <context>
@@ -21079,6 +21231,54 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>wait until no backup is running</source>
         <translation>warten, bis kein Backup mehr läuft</translation>
     </message>
+    <message>
+        <source>PostgreSQL {to} sends a warning after each login with an MD5 password (roles that have one: {detail}, for example {object})</source>
+        <translation>PostgreSQL {to} sendet nach jeder Anmeldung mit einem MD5-Passwort eine Warnung (betroffene Rollen: {detail}, zum Beispiel {object})</translation>
+    </message>
+    <message>
+        <source>Set each password again while password_encryption is scram-sha-256; the clients must support SCRAM.</source>
+        <translation>Setzen Sie jedes Passwort erneut, während password_encryption auf scram-sha-256 steht; die Clients müssen SCRAM unterstützen.</translation>
+    </message>
+    <message>
+        <source>line {object} of pg_hba.conf uses RADIUS, which PostgreSQL {to} has removed</source>
+        <translation>Zeile {object} von pg_hba.conf verwendet RADIUS, das in PostgreSQL {to} entfernt wurde</translation>
+    </message>
+    <message>
+        <source>Use another authentication method, such as LDAP.</source>
+        <translation>Verwenden Sie eine andere Authentifizierungsmethode, etwa LDAP.</translation>
+    </message>
+    <message>
+        <source>{object} turns standard_conforming_strings off, which PostgreSQL {to} does not allow</source>
+        <translation>{object} schaltet standard_conforming_strings aus, was PostgreSQL {to} nicht erlaubt</translation>
+    </message>
+    <message>
+        <source>Write string constants that contain escapes as E&apos;…&apos;, and reset the parameter.</source>
+        <translation>Schreiben Sie Zeichenketten mit Escape-Sequenzen als E'…', und setzen Sie den Parameter zurück.</translation>
+    </message>
+    <message>
+        <source>in PostgreSQL {to}, max_locks_per_transaction = {object} allows about half as many locks</source>
+        <translation>in PostgreSQL {to} erlaubt max_locks_per_transaction = {object} etwa halb so viele Sperren</translation>
+    </message>
+    <message>
+        <source>Deploy and restart after the upgrade. If the project sets the parameter, raise it to {detail} first.</source>
+        <translation>Führen Sie nach dem Upgrade eine Bereitstellung und einen Neustart aus. Falls das Projekt den Parameter setzt, erhöhen Sie ihn zuerst auf {detail}.</translation>
+    </message>
+    <message>
+        <source>in PostgreSQL {to}, postgres_fdw passes READ ONLY on to the remote server (database {database}, for example server {object})</source>
+        <translation>in PostgreSQL {to} gibt postgres_fdw READ ONLY an den entfernten Server weiter (Datenbank {database}, zum Beispiel Server {object})</translation>
+    </message>
+    <message>
+        <source>Check that no read-only transaction reads a remote view or function that writes.</source>
+        <translation>Prüfen Sie, dass keine nur lesende Transaktion eine entfernte View oder Funktion liest, die schreibt.</translation>
+    </message>
+    <message>
+        <source>Patroni {object} on {hosts} predates PostgreSQL {to}, and can run pg_rewind on a former leader that does not need it</source>
+        <translation>Patroni {object} auf {hosts} ist älter als PostgreSQL {to} und kann pg_rewind auf einem früheren Leader ausführen, der es nicht braucht</translation>
+    </message>
+    <message>
+        <source>Update Patroni to a release that lists PostgreSQL {to} in its release notes.</source>
+        <translation>Aktualisieren Sie Patroni auf eine Version, deren Release Notes PostgreSQL {to} nennen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -23936,10 +24136,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 vollständig, %2 differenziell, %3 inkrementell</translation>
     </message>
     <message>
-        <source>This backup contains pages with checksum errors and is not counted as restorable.</source>
-        <translation>Dieses Backup enthält Seiten mit Prüfsummenfehlern und gilt nicht als wiederherstellbar.</translation>
-    </message>
-    <message>
         <source>Point-in-time &amp;recovery…</source>
         <translation>Point-in-Time-Reco&amp;very…</translation>
     </message>
@@ -23993,6 +24189,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Since %1, with gaps: WAL is missing</source>
         <translation>Seit %1, mit Lücken: WAL fehlt</translation>
+    </message>
+    <message>
+        <source>This backup contains pages with checksum errors. A restore uses it only on request.</source>
+        <translation>Dieses Backup enthält Seiten mit Prüfsummenfehlern. Eine Wiederherstellung verwendet es nur auf Wunsch.</translation>
     </message>
 </context>
 <context>
@@ -25885,6 +26085,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Use disks for %1</source>
         <translation>Festplatten für %1 verwenden</translation>
+    </message>
+    <message>
+        <source>This is instance storage, which is erased when the instance stops.</source>
+        <translation>Dies ist Instanzspeicher, der beim Stoppen der Instanz gelöscht wird.</translation>
     </message>
 </context>
 <context>
@@ -29639,10 +29843,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Verbindungspooling</translation>
     </message>
     <message>
-        <source>Clients stay connected during a switchover, but transaction mode breaks session state: SET, LISTEN, advisory locks and temporary tables.</source>
-        <translation>Clients bleiben während eines Switchovers verbunden, aber im Transaktionsmodus geht der Sitzungszustand verloren: SET, LISTEN, Advisory-Sperren und temporäre Tabellen.</translation>
-    </message>
-    <message>
         <source>Change connection pooling</source>
         <translation>Verbindungspooling ändern</translation>
     </message>
@@ -29789,6 +29989,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Change the networks of the other site</source>
         <translation>Netzwerke des anderen Standorts ändern</translation>
+    </message>
+    <message>
+        <source>Clients stay connected during a switchover, but transaction mode breaks session state: SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in earlier versions, a client can run SQL as another user (CVE-2026-145683), and before 1.26.0 it can crash or hang the pooler without a login (CVE-2026-6664, -6668, -19888).</source>
+        <translation>Clients bleiben bei einer Umschaltung verbunden, aber im Transaktionsmodus geht Sitzungszustand verloren: SET, LISTEN, Advisory Locks und temporäre Tabellen. Verwenden Sie PgBouncer 1.26.2 oder neuer: In älteren Versionen kann ein Client SQL als anderer Benutzer ausführen (CVE-2026-145683), und vor 1.26.0 kann er den Pooler ohne Anmeldung abstürzen oder hängen lassen (CVE-2026-6664, -6668, -19888).</translation>
     </message>
 </context>
 <context>
@@ -32684,6 +32888,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Moved or deleted backups</source>
         <translation>Verschobene oder gelöschte Backups</translation>
+    </message>
+    <message>
+        <source>Allow corrupt pa&amp;ges if no intact backup leads to the target</source>
+        <translation>Beschädi&amp;gte Seiten erlauben, wenn kein intaktes Backup zum Ziel führt</translation>
     </message>
 </context>
 <context>

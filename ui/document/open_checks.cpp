@@ -84,9 +84,13 @@ std::vector<OpenCheck> openChecks(const Workspace &workspace, Verdict verdict)
         else
             open.push_back({item, hasChangedSince(knowledge.checkedProject(), knowledge.checkedAt())});
     }
-    for (const PreflightItem &item : toRepeat.empty() ? toRepeat : repeatChecks(*compared)) {
+    // The project may have changed since the hosts were checked. A comparison does not ask whether the clocks are synchronized.
+    const bool showsNew =
+        isComparedSince && knowledge.checkedAt().isValid() && !workspace.hasDeployedSince(knowledge.checkedAt());
+    for (const PreflightItem &item : toRepeat.empty() && !showsNew ? toRepeat : repeatChecks(*compared)) {
+        const bool isNew = showsNew && isRepeatable(item) && item.check != u"clock" && item.check != u"time-service";
         const auto isSame = [&](const PreflightItem &old) { return old.host == item.host && old.check == item.check; };
-        if (item.verdict == verdict && std::ranges::any_of(toRepeat, isSame))
+        if (item.verdict == verdict && (isNew || std::ranges::any_of(toRepeat, isSame)))
             open.push_back({item, hasChangedSince(compared->project, compared->when)});
     }
     if (verdict == Verdict::Warning)

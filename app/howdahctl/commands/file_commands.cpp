@@ -99,7 +99,7 @@ int runNew(const QString &output, const QString &preset)
     project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), project.postgres.extensions});
     if (Result<> saved = saveProject(project, output); !saved)
         return report(saved.error());
-    print(QStringLiteral("Created %1. Add your hosts to it, then run: howdahctl check %1").arg(output));
+    print(QStringLiteral("Created %1. Enter your hosts and their SSH user, then run: howdahctl check %1").arg(output));
     return Success;
 }
 

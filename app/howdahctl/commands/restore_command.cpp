@@ -82,6 +82,8 @@ RestoreCommand::RestoreCommand(CLI::App &app, Arguments &arguments, CommonOption
         ->add_flag("--in-place", order_.inPlace,
                    "Overwrite the data directory if there is no space for a second one; one member stays untouched")
         ->excludes(onlyCopy);
+    restore->add_flag("--allow-bad-pages", order_.allowBadPages,
+                      "If no intact backup leads to the target, use one that has pages with checksum errors");
     extract_.addTo(restore, arguments);
     target_.addBeforeDrop(restore);
     restore->add_flag("-y,--yes", common.assumeYes, "With --only-copy or --database: do not ask for confirmation");

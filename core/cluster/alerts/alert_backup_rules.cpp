@@ -4,6 +4,7 @@
 #include "core/base/moment.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/live/repository_access.h"
+#include "core/project/backup_options.h"
 #include "core/project/calendar.h"
 #include "core/project/repositories.h"
 
@@ -215,6 +216,21 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
         alert.since = QDateTime::fromSecsSinceEpoch(backups.back().stopped, Qt::UTC);
         found.push_back(alert);
     }
+    // The expiry at the end of a backup only warns.
+    const QString expires = backupOption(sight.input.project, QStringLiteral("backup"), QStringLiteral("expire-auto"));
+    const auto damaged =
+        std::ranges::find_if(backups, [](const BackupStatus &one) { return one.failed && one.type == u"full"; });
+    if (!backups.back().failed && damaged != backups.end() && damaged != backups.begin()
+        && (expires == u"n" || expires == u"false"))
+        found.push_back(alertOn(
+            {}, AlertKind::BackupDamaged, AlertLevel::Warning,
+            AlertText::tr(
+                "Backups: %1 contains pages with checksum errors, which can block the expiry of older backups.")
+                .arg(damaged->label),
+            AlertText::tr(
+                "expire-auto is off, and from pgBackRest 2.60 on, expire refuses to make it the oldest backup"),
+            AlertText::tr(
+                "When you no longer need the older backups, run pgbackrest expire with --no-checksum-page-error.")));
     // The first backup of a cluster precedes its replicas.
     if (sight.input.project.backup.fromReplica && backups.size() > 1 && !backups.back().fallback.isEmpty())
         found.push_back(

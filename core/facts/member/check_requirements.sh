@@ -13,7 +13,12 @@ look_for() {
         { [ -f "$file" ] || [ -f "$file.so" ]; } && echo yes ;;
     edition) if [ -f "$libraries/timescaledb-tsl-$2.so" ]; then echo Community; else echo 'Apache 2'; fi ;;
     locale) has_locale "$2" && echo yes ;;
-    collation) has_locale "$2" && { getconf GNU_LIBC_VERSION || echo yes; } ;;
+    # C.UTF-8 is stable from glibc 2.34 on; see maySortDifferently().
+    collation)
+        has_locale "$2" || return
+        libc=$(getconf GNU_LIBC_VERSION) || libc=yes
+        case $2:$libc in [Cc].*:*" 2."[12][0-9] | [Cc].*:*" 2.3"[0-3]) ;; [Cc].*) libc=yes ;; esac
+        echo "$libc" ;;
     icu) ldd "$bin/postgres" | sed -n "s/.*libicui18n\.so\.\([0-9]*\) .*/ICU \1/p" ;;
     dictionary) cksum <"$shared/tsearch_data/$2" ;;
     file) [ -r "$2" ] && echo yes ;;

@@ -10,7 +10,7 @@
 # Follows a WITH clause that defines needed(kind, name, setting, object).
 needed_sql="
 SELECT DISTINCT concat_ws(chr(9), 'check', kind, name, setting, regexp_replace(object, '[[:cntrl:]]', '?', 'g')) FROM needed
-WHERE name <> '' AND name !~ '[[:cntrl:]]' AND NOT (kind IN ('locale', 'collation') AND name ~* '^(c|posix|c[.]utf-?8)$')"
+WHERE name <> '' AND name !~ '[[:cntrl:]]' AND NOT (kind IN ('locale', 'collation') AND name ~* '^(c|posix)$' OR kind = 'locale' AND name ~* '^c[.]utf-?8$')"
 
 # Relative paths are in the data directory, which is replicated. Of a shell command only the absolute paths are used; the rest may be a secret.
 cluster_needs_sql="
@@ -48,12 +48,16 @@ UNION ALL (SELECT DISTINCT ON (lower(name)) concat_ws(chr(9), 'custom', lower(na
 UNION ALL SELECT concat_ws(chr(9), 'base', encode(textsend(string_agg(line || chr(10), '')), 'hex')) FROM ($base_settings_sql) AS base(line) HAVING $live = 0"
 
 # pg_stat_file, unlike pg_relation_size, does not wait for a lock on the table. The first query spares a plain database the time to plan the second.
+# pg_depend has no rows for the built-in collations, of which only "unicode" (OID 963) uses ICU.
+sorts_by_unicode='(EXISTS (SELECT FROM pg_index WHERE 963 = ANY (indcollation)) OR EXISTS (SELECT FROM pg_partitioned_table WHERE 963 = ANY (partcollation)))'
 database_needs_sql="
-SELECT EXISTS (SELECT FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL) OR EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
+SELECT $sorts_by_unicode
+    OR EXISTS (SELECT FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL) OR EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass)
     OR EXISTS (SELECT FROM pg_ts_dict WHERE oid >= 16384) OR EXISTS (SELECT FROM pg_class WHERE relpersistence = 'u')
     OR EXISTS (SELECT FROM pg_publication) AS has_needs \\gset
 \\if :has_needs
-WITH collation_used AS (SELECT * FROM pg_collation WHERE EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass AND refobjid = pg_collation.oid)),
+WITH collation_used AS (SELECT * FROM pg_collation WHERE EXISTS (SELECT FROM pg_depend WHERE refclassid = 'pg_collation'::regclass AND refobjid = pg_collation.oid)
+    OR oid = 963 AND $sorts_by_unicode),
 object(kind, name) AS (
     SELECT 'library', probin FROM pg_proc WHERE oid >= 16384 AND probin IS NOT NULL
     UNION SELECT 'library', * FROM ($community_library_sql) AS community

@@ -2,6 +2,7 @@
 
 #include "core/base/sql_text.h"
 #include "core/facts/facts_text.h"
+#include "core/facts/postgres/output_plugins.h"
 #include "core/facts/postgres/unmet_settings.h"
 
 #include <QRegularExpression>
@@ -111,6 +112,22 @@ void addLeadersLibraries(const HostFacts &leader, Differences &found)
         found.back().critical = false; // it may belong to functions that are no longer called
         found.back().hint = FactsText::tr(
             "Install that version of the extension on all members, or run ALTER EXTENSION … UPDATE in the database.");
+    }
+}
+
+void addUnlistedPlugins(const HostFacts &leader, Differences &found)
+{
+    if (!leader.settings || !leader.settings->inForce.contains(outputPluginsParameter))
+        return;
+    const QStringList allowed = outputPluginsIn(leader.settings->inForce[outputPluginsParameter].value);
+    for (const Requirement &plugin : slotPluginsOn(leader)) {
+        if (!allowed.contains(plugin.name))
+            found.push_back(
+                {DifferenceKind::Setting, plugin.name, true,
+                 FactsText::tr("Consumers cannot connect to %1, because output_plugin_libraries on %2 does "
+                               "not list its plugin %3.")
+                     .arg(userOf(plugin), leader.host, plugin.name),
+                 FactsText::tr("Deploy to add the plugin. If the project sets that parameter, add it there first.")});
     }
 }
 
@@ -308,6 +325,7 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
         if (leader.member) {
             addLeadersLibraries(leader, found);
             addCollationMismatches(leader, found);
+            addUnlistedPlugins(leader, found);
         }
         return found;
     }

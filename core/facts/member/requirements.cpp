@@ -10,12 +10,13 @@ namespace howdah {
 
 namespace {
 
-Command checkingRequirements(const std::vector<Requirement> &requirements, const QString &binDir, const char *script)
+Command checkingRequirements(const std::vector<Requirement> &requirements, const QString &binDir, const char *script,
+                             const QStringList &arguments = {})
 {
     QString input = QStringLiteral("bin\t%1\n").arg(binDir);
     for (const Requirement &one : requirements)
         input += QStringLiteral("check\t%1\t%2\t%3\t%4\n").arg(one.kind, one.name, one.setting, one.object);
-    return Command::script(hostScript(script))
+    return Command::script(hostScript(script), arguments)
         .withInput(input.toUtf8())
         .shownAs(FactsText::tr("check for the libraries, locales, dictionaries and paths that the leader uses"));
 }
@@ -108,7 +109,9 @@ void takeLeadersRequirements(MemberFacts &replica, const MemberFacts &leader, Tr
 
 Command verifyRequirements(const std::vector<Requirement> &requirements, const QString &binDir)
 {
-    return checkingRequirements(requirements, binDir, "verify_requirements.sh");
+    const auto icu = std::ranges::find(requirements, QStringLiteral("icu"), &Requirement::kind);
+    return checkingRequirements(requirements, binDir, "verify_requirements.sh",
+                                {icu == requirements.end() ? QString() : icu->found});
 }
 
 } // namespace howdah

@@ -1,6 +1,7 @@
 #include "core/facts/postgres/unmet_settings.h"
 
 #include "core/facts/member/member_role.h"
+#include "core/facts/postgres/output_plugins.h"
 
 #include <QRegularExpression>
 
@@ -64,7 +65,8 @@ std::vector<UnmetSetting> unmetSettings(const QMap<QString, QString> &wanted, co
         std::optional<UnmetSetting> one;
         if (fact != member.settings->inForce.constEnd())
             one = unmet(it.key(), *it, *fact);
-        else if (!it.key().contains(QLatin1Char('.'))) // an extension's are not told before its library is loaded
+        // The server does not list an extension's parameters before its library is loaded.
+        else if (!it.key().contains(QLatin1Char('.')) && it.key() != outputPluginsParameter)
             one = UnmetSetting{{}, it.key(), *it, {}};
         if (!one)
             continue;

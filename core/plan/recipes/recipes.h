@@ -53,12 +53,6 @@ void holdBackPackagedEtcd(const PlanContext &context, const Host &host, StepBuil
 /// What a reload of HAProxy interrupts, for Change::restarts.
 [[nodiscard]] QString haproxyReloadInterruption();
 
-/// Refuses a setting that a member's running, installed or offered Patroni does not support.
-void refuseUnsupportedPatroni(const PlanContext &context, PlanBuilder &plan);
-
-/// Refuses a bucket name that a member's pgBackRest would reject.
-void refuseUnsupportedBucket(const PlanContext &context, PlanBuilder &plan);
-
 /// `pgbackrest stanza-create`, such that it can be cut at any point and repeated.
 [[nodiscard]] Command createStanza(const Project &project, const QStringList &options = {});
 

@@ -101,8 +101,9 @@ Change restoreSource(const PlanContext &context, const Repository &source, const
         remove << file.path;
     }
     const FileFact &record = context.factsOf(leader).file(incompleteRestoreFile(project));
+    const QString recorded = record.content ? QString::fromUtf8(record.content->reveal()) : QString();
     const QString incomplete =
-        record.content && target.kind == TargetKind::Latest ? QString::fromUtf8(record.content->reveal()) : QString();
+        target.kind == TargetKind::Latest || recorded.startsWith(u"backup ") ? recorded : QString();
     VerifiedRestore restore{.directory = copy, .binDir = context.platformOf(leader).binDir, .target = target};
     restore.accepted = incomplete;
     restore.clone = order;
@@ -122,9 +123,9 @@ Change restoreSource(const PlanContext &context, const Repository &source, const
             .within(600s)
             .shownAs(QStringLiteral("mv %1 %2").arg(copy, data))};
     if (!incomplete.isEmpty())
-        change.losses = {
-            {PlanText::tr("from the clone all changes to %1 that the restore cannot recover (recovery ends at %2)")
-                 .arg(cluster, incomplete)}};
+        change.losses = {lossOfRestore(
+            cluster, incomplete,
+            PlanText::tr("from the clone all changes to %1 that the restore cannot recover (recovery ends at %2)"))};
     return change;
 }
 

@@ -7,6 +7,8 @@
 #include <QJsonDocument>
 #include <QVariant>
 
+#include <span>
+
 namespace howdah {
 
 QStringList RestoreReport::sentences() const
@@ -21,6 +23,14 @@ QStringList RestoreReport::sentences() const
                   : PlanText::tr("Restored backup %1 and replayed WAL along timeline %2. Last replayed commit: %3.")
                         .arg(backup, QString::number(timeline),
                              momentText(QDateTime::fromString(lastCommit, Qt::ISODateWithMs))));
+    constexpr std::size_t mostFilesShown = 10;
+    for (const BadPages &bad : std::span(badPages).first(std::min(badPages.size(), mostFilesShown)))
+        lines << PlanText::tr("The backup has checksum errors in %1, pages %2. They remain unless WAL replay has "
+                              "overwritten them.")
+                     .arg(bad.relation.isEmpty() ? bad.file : QStringLiteral("%1 (%2)").arg(bad.file, bad.relation),
+                          bad.pages.isEmpty() ? QStringLiteral("?") : bad.pages);
+    if (badPages.size() > mostFilesShown)
+        lines << PlanText::tr("The run log lists all %1 files with checksum errors.").arg(badPages.size());
     if (!targetLsn.isEmpty())
         lines << PlanText::tr("The recovery target was reached at LSN %1.").arg(targetLsn);
     if (!archiveEnd.isEmpty())
@@ -49,6 +59,9 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
     std::vector<TableDrop> drops;
     for (const QJsonValue drop : json[u"drops"].toArray())
         drops.push_back({drop[u"command"].toString(), drop[u"time"].toString(), drop[u"xid"].toString()});
+    std::vector<BadPages> badPages;
+    for (const QJsonValue bad : json[u"bad_pages"].toArray())
+        badPages.push_back({bad[u"file"].toString(), bad[u"pages"].toString(), bad[u"relation"].toString()});
     return RestoreReport{json[QLatin1String("backup")].toString(),
                          json[QLatin1String("timeline")].toInt(),
                          json[QLatin1String("last_commit")].toString(),
@@ -58,7 +71,8 @@ std::optional<RestoreReport> parseRestoreReport(const QString &line)
                          json[QLatin1String("target_lsn")].toString(),
                          json[QLatin1String("repository")].toInt(1),
                          json[QLatin1String("archive_end")].toString(),
-                         drops};
+                         drops,
+                         badPages};
 }
 
 std::optional<RestoreReport> restoreReportIn(const QByteArray &output)
@@ -73,7 +87,13 @@ std::optional<RestoreReport> restoreReportIn(const QByteArray &output)
 
 QJsonObject toJson(const RestoreReport &report)
 {
+    QJsonArray badPages;
+    for (const BadPages &bad : report.badPages)
+        badPages.append(QJsonObject{{QStringLiteral("file"), bad.file},
+                                    {QStringLiteral("pages"), bad.pages},
+                                    {QStringLiteral("relation"), bad.relation}});
     return {{QStringLiteral("backup"), report.backup},
+            {QStringLiteral("bad_pages"), badPages},
             {QStringLiteral("timeline"), report.timeline},
             {QStringLiteral("last_commit"), report.lastCommit},
             {QStringLiteral("target_lsn"), report.targetLsn},

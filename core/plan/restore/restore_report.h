@@ -15,6 +15,13 @@ struct TableDrop {
     QString xid;
 };
 
+/// The pages of one file in which pgBackRest found checksum errors.
+struct BadPages {
+    QString file;     ///< relative to the data directory
+    QString pages;    ///< "0, 2-4"; empty if they are not known
+    QString relation; ///< "shop: public.orders"; empty if it is not known
+};
+
 /// What a restore has reached, as the program howdah.restore.main reports it.
 struct RestoreReport {
     QString backup;
@@ -28,6 +35,7 @@ struct RestoreReport {
     QString archiveEnd{};      ///< its last WAL segment along the timeline
     /// Of TargetKind::BeforeDrop, newest first. The first is the target; the others are since the same backup.
     std::vector<TableDrop> drops{};
+    std::vector<BadPages> badPages{}; ///< of the backup
 
     [[nodiscard]] QStringList sentences() const;
 };

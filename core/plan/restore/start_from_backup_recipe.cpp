@@ -52,8 +52,9 @@ struct RestoreFromBackup {
         if (project->backup.startFrom.isSet()) // the new timeline is archived to the new path
             change.commands.insert(change.commands.end() - 1, createStanza(*project, {QStringLiteral("--no-online")}));
         if (!incomplete.isEmpty())
-            change.losses = {{PlanText::tr("all changes to %1 that the restore cannot recover (recovery ends at %2)")
-                                  .arg(project->cluster, incomplete)}};
+            change.losses = {
+                lossOfRestore(project->cluster, incomplete,
+                              PlanText::tr("all changes to %1 that the restore cannot recover (recovery ends at %2)"))};
         return change;
     }
 };

@@ -1,6 +1,7 @@
 #include "core/plan/restore/verified_restore.h"
 
 #include "core/plan/context.h"
+#include "core/plan/plan_text.h"
 #include "core/plan/recipes/pooler/pooler_role.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/project/availability/pooler.h"
@@ -51,6 +52,8 @@ QJsonObject restoreProgramOrder(const Project &project, const char *mode, const 
     }
     if (const int processes = backupOption(project, QStringLiteral("restore"), QStringLiteral("process-max")).toInt())
         order.insert(QStringLiteral("processes"), processes);
+    if (restore.allowBadPages)
+        order.insert(QStringLiteral("allow_bad_pages"), true);
     if (hasPooler(project))
         order.insert(QStringLiteral("pooler_sql"), poolerRoleSql());
     return order;
@@ -94,6 +97,14 @@ Command publishTimeline(const Project &project, const QString &directory, const 
 QString incompleteRestoreFile(const Project &project)
 {
     return QStringLiteral("/run/postgresql/howdah-restore-%1.incomplete").arg(project.cluster);
+}
+
+Loss lossOfRestore(const QString &cluster, const QString &incomplete, const QString &lostChanges)
+{
+    // See accepted_bad_files() in howdah.restore.bad_pages.
+    return {incomplete.startsWith(u"backup ")
+                ? PlanText::tr("the rows of %1 in corrupt pages (%2)").arg(cluster, incomplete)
+                : lostChanges.arg(cluster, incomplete)};
 }
 
 QString damagedBackupFile(const Project &project)

@@ -28,6 +28,7 @@ struct VerifiedRestore {
     std::optional<CloneOrder> clone{}; ///< restore the backups of another cluster
     EarlierRepository earlier{};
     int usedTimeline = 0; ///< with `earlier`: the new timeline gets a higher number than this
+    bool allowBadPages = false;
 };
 
 /// The order of the programs that restore or rewind (core/programs/howdah/restore/order.py).
@@ -40,6 +41,8 @@ struct VerifiedRestore {
 [[nodiscard]] Command publishTimeline(const Project &project, const QString &directory, const QString &binDir);
 /// Where a restore without a target records what it could not reach. A reboot removes the file.
 [[nodiscard]] QString incompleteRestoreFile(const Project &project);
+/// What the DBA accepts with the text of that file: corrupt pages, or `lostChanges`, in which %1 is the cluster and %2 the text.
+[[nodiscard]] Loss lossOfRestore(const QString &cluster, const QString &incomplete, const QString &lostChanges);
 /// Exists if a restore has skipped a damaged backup. A reboot removes the file.
 [[nodiscard]] QString damagedBackupFile(const Project &project);
 /// Whether this is the step of `backup.start_from_backup`.

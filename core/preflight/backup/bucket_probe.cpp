@@ -154,7 +154,13 @@ void judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, con
             PreflightText::tr("the access key can delete object versions in bucket %1: an attacker who compromises a "
                               "member can delete all backups")
                 .arg(s3.bucket),
-            PreflightText::tr("revoke s3:DeleteObjectVersion from the access key; pgBackRest does not need it"));
+            PreflightText::tr("revoke s3:DeleteObjectVersion from the access key, because pgBackRest does not need it; "
+                              "on MinIO, use a bucket with Object Lock"));
+    else if (put.headers.value("server").startsWith("MinIO")) // a policy does not prevent its forced deletion
+        items.notChecked(
+            host, "bucket",
+            PreflightText::tr("on MinIO, only Object Lock protects the versions in bucket %1").arg(s3.bucket),
+            PreflightText::tr("check that the bucket has a default retention: mc retention info --default"));
     else if (ended.error().verdict == Verdict::Problem)
         items.ok(host, "bucket",
                  PreflightText::tr("bucket %1 keeps deleted objects as versions, which the access key cannot delete")

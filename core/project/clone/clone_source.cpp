@@ -125,6 +125,8 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
     project.backup.startFromBackup = false;
     if (version != 0)
         project.postgres.version = version;
+    else
+        project.postgres.pgdgVersion = source.postgres.pgdgVersion;
     addDataSettings(project.postgres, source.postgres);
     return project;
 }

@@ -167,6 +167,7 @@ Fields fieldsOf(PostgresSettings &postgres)
 {
     return {
         {"version", &postgres.version},
+        {"pgdg_version", &postgres.pgdgVersion},
         {"port", &postgres.port, alwaysWritten},
         {"data_parent", &postgres.dataParent},
         {"wal_parent", &postgres.walParent},

@@ -114,6 +114,7 @@ void unknownName(const Project &project, const QString &name, const QString &fie
 {
     static const QMap<QString, QString> successors{
         {QStringLiteral("checkpoint_segments"), QStringLiteral("max_wal_size")},
+        {QStringLiteral("io_workers"), QStringLiteral("io_max_workers")},
         {QStringLiteral("wal_keep_segments"), QStringLiteral("wal_keep_size")},
         {QStringLiteral("force_parallel_mode"), QStringLiteral("debug_parallel_query")}};
     // The table begins with the oldest supported version.
@@ -124,7 +125,7 @@ void unknownName(const Project &project, const QString &name, const QString &fie
         if (version == 0 || (row.first <= version && version <= row.last))
             names << row.name;
     }
-    const QString meant = successors.value(name, nearestWord(name, names));
+    const QString meant = names.contains(successors.value(name)) ? successors.value(name) : nearestWord(name, names);
     const QString text = version == 0 ? Text::tr("PostgreSQL has no parameter %1").arg(name)
                                       : Text::tr("PostgreSQL %1 has no parameter %2").arg(version).arg(name);
     const QString hint = meant.isEmpty() ? Text::tr("Remove the line: it has no effect.")

@@ -11,9 +11,8 @@ namespace {
 constexpr int endedVersion = 14;   // still taken: clusters run with it
 constexpr int highestVersion = 40; // above it is a slip, such as 160004
 
-void checkVersion(int version, Findings &findings)
+void checkVersion(int version, const QString &field, Findings &findings)
 {
-    const auto field = QStringLiteral("postgres.version");
     if (version == endedVersion)
         findings.warning(
             "postgres-version-ended", field,
@@ -80,7 +79,8 @@ void checkPostgres(const Project &project, Findings &findings)
 {
     static const QRegularExpression locale(QStringLiteral(R"(\A[A-Za-z][A-Za-z0-9_.@-]*\z)"));
     const PostgresSettings &postgres = project.postgres;
-    checkVersion(postgres.version, findings);
+    checkVersion(postgres.version, QStringLiteral("postgres.version"), findings);
+    checkVersion(postgres.pgdgVersion, QStringLiteral("postgres.pgdg_version"), findings);
     checkClientNetworks(postgres.clientNetworks, findings);
     checkServersToStop(project, findings);
     if (!locale.match(postgres.locale).hasMatch())

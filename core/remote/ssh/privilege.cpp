@@ -137,6 +137,12 @@ Result<> Privilege::learnAccount(const Endpoint &endpoint, const Run &run)
                     RemoteText::tr("Log in with ssh in a terminal and set a new password. If the account itself has "
                                    "expired, an administrator must extend it with chage."),
                     said);
+    // cloud-init allows the key for root, but only to print this notice.
+    static const QRegularExpression notice(QStringLiteral(R"re(Please login as the user "([\w.-]+)")re"));
+    if (const QString user = notice.match(said).captured(1); !isNumber && !user.isEmpty())
+        return fail(ErrorKind::Auth,
+                    RemoteText::tr("The cloud image of %1 does not allow this user to log in.").arg(endpoint.text()),
+                    RemoteText::tr("Set the SSH user (ssh.user) to %1.").arg(user), said);
     if (output->status != 0 || !isNumber)
         return fail(ErrorKind::Parse,
                     RemoteText::tr("Could not determine the user ID on %1 (`id -u`).").arg(endpoint.text()),

@@ -3,6 +3,7 @@
 # installation would replace OpenSSL, both are upgraded first, in one transaction. The dry run cannot accept the key of a new repository.
 . core/resource/scripts/finish_installation.sh
 . core/resource/scripts/renamed_package.sh
+. core/resource/scripts/run_dnf.sh
 export LC_ALL=C.UTF-8
 # Takes the arguments of the script, and uses only their options.
 upgrade_openssh() {
@@ -18,5 +19,5 @@ for word; do
     set -- "$@" "$(current_package_name "$trial" "$word")"
 done
 if printf '%s\n' "$trial" | grep -q '^ *openssl-libs '; then upgrade_openssh "$@" || :; fi
-dnf -y "$@"
+run_dnf -y "$@"
 finish_installation upgrade_openssh "$@"

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # DNF-ARGUMENT…: upgrades all packages.
 . core/resource/scripts/finish_installation.sh
-dnf -y "$@"
+. core/resource/scripts/run_dnf.sh
+run_dnf -y "$@"
 finish_installation true

@@ -65,6 +65,11 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Nothing was written to the repository. Repair the repository and deploy again, or accept the "
                        "data loss: the next deployment shows the loss and requires the cluster name (--confirm).")},
+    {"backup-damaged", u"^howdah-error restore-bad-pages (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "no intact backup leads to the target: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "To continue with those pages, repeat a restore with --allow-bad-pages. Repeat a deployment as "
+                       "it is: it then shows the loss and requires the cluster name (--confirm).")},
     {"restore-fetch", u"^howdah-error restore-fetch (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL file %1 could not be read from the repository"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

@@ -27,6 +27,23 @@ constexpr FailurePattern ofPackages[] = {
                        "the leader has the tablespace directory %1 on a disk that this host lacks"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Mount a disk at the same mount point as on the leader, or create the "
                                             "directory with the owner postgres. Then deploy again.")},
+    {"version-mismatch", u"^howdah-error collation-differs (.*) => (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "PostgreSQL on this host uses %1, but the leader's indexes were built with %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "No data was copied. Use the leader's operating system release. To change the release, deploy "
+                       "a new cluster and move the databases with howdahctl migrate.")},
+    {"version-too-old", u"^howdah-error version-too-old (.*) => (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 was installed, but the cluster requires version %2 or later"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install a later version (PGDG has one), and deploy again. howdahctl plan "
+                                            "names the setting that requires it.")},
+    {"version-mismatch", u"^howdah-error version-too-new (.*) => (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 was installed, but the other members require a version before %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Update the other members first, or install their version on this host. Then deploy again.")},
+    {"package-install-failed", u"^howdah-error dnf-killed",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "dnf was killed, probably because it ran out of memory"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Provide at least 2 GiB of memory, or add swap space. Then try again.")},
     {"sshd-broken", u"^howdah-error sshd-broken (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "new SSH logins to this host fail after the package installation: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -106,7 +123,8 @@ constexpr FailurePattern ofPackages[] = {
     {"package-dependencies", u"nothing provides (.+) needed by (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%2 requires %1, which none of the host's repositories provides"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again.")},
+                       "EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again. PGDG's packages "
+                       "can also require the newest minor release of the system; howdahctl check shows what to do.")},
     {"package-signature",
      u"repomd\\.xml GPG signature verification error|GPG check FAILED|Public key for (\\S+) is not installed",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "a package repository is signed with a key that the host does not have"),

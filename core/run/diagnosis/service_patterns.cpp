@@ -46,9 +46,6 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Compare the output of lsblk -f with the project's disk settings.")},
 
     // PgBouncer
-    {"version-too-old", u"^howdah-error pooler-old (\\S+) (\\S+)",
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "PgBouncer %1 was installed, but the pooler requires %2 or later"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install a newer pgbouncer package, or set pooler.enabled to false.")},
     {"port-in-use", u"cannot listen on \\S+:(\\d+): bind\\(\\): Address already in use",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "PgBouncer cannot listen on port %1, which another process uses"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Find the process with ss -ltnp, or choose other ports for the pooler.")},
@@ -104,6 +101,15 @@ constexpr FailurePattern ofServices[] = {
     {"clock-skew", u"RequestTimeTooSkewed|RequestTimeTooSkew",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host's clock differs too much from the object store's"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Enable time synchronization (chrony) on the host, then try again.")},
+    {"repository-auth", u"role to retrieve temporary credentials not found|ERROR: \\[\\d+\\]: role '[^']*' not found",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the instance has no IAM role for the object store"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Attach a role with access to the bucket to every member, or set "
+                                            "backup.s3.credentials to keys and store an access key.")},
+    {"repository-auth", u"connect(?:ing)? to '169\\.254\\.169\\.254:",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host cannot get an IAM role from the instance metadata service"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Enable the instance's metadata service. Outside EC2, set backup.s3.credentials "
+                       "to keys and store an access key.")},
     {"repository-auth", u"SignatureDoesNotMatch",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the object store rejected the secret key"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Enter the secret key again, and check the region and endpoint.")},
@@ -135,15 +141,15 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the container does not exist"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Create the container, or correct the repository's azure.container.")},
     {"repository-auth", u"AccessDenied", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the object store denied access"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "The access key needs list, read, write and delete permissions on the bucket and prefix.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "The access key or the instance role needs list, read, write and delete "
+                                            "permissions on the bucket and prefix.")},
     // A HEAD request's answer has no body, so the reason is not in it.
     {"repository-auth", u"HTTP request failed with 403",
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "the object store rejected the access key or the secret key, or the key lacks permissions (HTTP 403)"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run howdahctl check to find the cause: the access key, the secret key, "
-                                            "the host's clock or the bucket policy.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "the object store rejected the credentials, or they lack permissions (HTTP 403)"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "With an access key, run howdahctl check to find the cause. With an instance role, check the "
+                       "role's policy, the bucket policy and the host's clock.")},
     {"tls-error", u"unable to verify certificate presented by '([^']+)': \\[\\d+\\] certificate has expired",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the certificate of %1 has expired"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Renew the certificate, or check the host's clock.")},

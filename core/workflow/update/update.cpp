@@ -1,6 +1,7 @@
 #include "core/workflow/update/update.h"
 
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
@@ -107,7 +108,14 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     if (context->leader == nullptr)
         return builder.finish(redactor);
 
-    QStringList before;
+    // An updated server loads only the listed plugins. The others ignore the list.
+    StepBuilder plugins(stepId(*context->leader, "output-plugins"), context->factsOf(*context->leader),
+                        PlanText::tr("Allow the plugins of logical slots"));
+    if (std::ranges::any_of(project.hosts,
+                            [&](const Host &host) { return HostUpdate(*context, host, system).restartsPostgres(); }))
+        storeOutputPlugins(*context, plugins);
+    QStringList before{plugins.id()};
+    builder.add(std::move(plugins));
     bool anyPostgres = false;
     std::vector<LeavingMember> leaving;
     for (const Host *host : inOrderOfUpdate(*context)) {
@@ -133,6 +141,8 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
         }
         step.needs(before);
         update.addTo(step);
+        if (update.restartsPostgres() && saysRunning(context->factsOf(*host)))
+            setOutputPluginsOn(*context, *host, step);
         before = QStringList{step.id()};
         builder.add(std::move(step));
     }

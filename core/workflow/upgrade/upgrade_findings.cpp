@@ -226,6 +226,37 @@ constexpr FindingWords findingWords[] = {
                        "indexes can miss rows in PostgreSQL {to} (indexes: {detail}, for example {object})"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "After the upgrade, recompute stored tsvector columns, and run REINDEX "
                                            "INDEX CONCURRENTLY for each of these indexes.")},
+    {"md5-warning", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "PostgreSQL {to} sends a warning after each login with an MD5 password "
+                                           "(roles that have one: {detail}, for example {object})"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Set each password again while password_encryption is scram-sha-256; the clients must support SCRAM.")},
+    {"radius", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "line {object} of pg_hba.conf uses RADIUS, which PostgreSQL {to} has removed"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Use another authentication method, such as LDAP.")},
+    {"string-literals", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "{object} turns standard_conforming_strings off, which PostgreSQL {to} does not allow"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Write string constants that contain escapes as E'…', and reset the parameter.")},
+    {"lock-capacity", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "in PostgreSQL {to}, max_locks_per_transaction = {object} allows about half as many locks"),
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Deploy and restart after the upgrade. If the project sets the parameter, raise it to {detail} first.")},
+    {"foreign-read-only", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "in PostgreSQL {to}, postgres_fdw passes READ ONLY on to the remote server "
+                                           "(database {database}, for example server {object})"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Check that no read-only transaction reads a remote view or function that writes.")},
+    {"patroni-rewinds", false,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Patroni {object} on {hosts} predates PostgreSQL {to}, and can run "
+                                           "pg_rewind on a former leader that does not need it"),
+     QT_TRANSLATE_NOOP("howdah::Workflow",
+                       "Update Patroni to a release that lists PostgreSQL {to} in its release notes.")},
     {"inheritance", false,
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "in PostgreSQL {to}, VACUUM and ANALYZE of a table also process its inheritance children "

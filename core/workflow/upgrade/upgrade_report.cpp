@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/project/repositories.h"
 #include "core/record/cluster_record.h"
 #include "core/workflow/workflow_text.h"
@@ -22,18 +23,6 @@ constexpr int oldestRehearsalDays = 30;
 constexpr double stopAndStartSeconds = 8;
 constexpr double transferBytesPerSecond = 50e6;
 constexpr double secondsBesidesSchema = 4;
-
-/// From Patroni's release notes. Null for a version of PostgreSQL that is newer than this table.
-QVersionNumber oldestPatroniFor(int postgres)
-{
-    switch (postgres) {
-    case 15: return QVersionNumber(2, 1, 5);
-    case 16: return QVersionNumber(3, 0, 3);
-    case 17: return QVersionNumber(4, 0, 0);
-    case 18: return QVersionNumber(4, 0, 7);
-    default: return {};
-    }
-}
 
 /// Members that report the same thing share one finding.
 void addFinding(std::vector<UpgradeFinding> &findings, UpgradeFinding finding, const QString &host)
@@ -194,6 +183,8 @@ std::vector<UpgradeFinding> findingsInFacts(const Snapshot &snapshot, int to)
             addFinding(findings, {QStringLiteral("patroni-unknown"), member.patroni}, member.name);
         else if (QVersionNumber::fromString(member.patroni) < oldest)
             addFinding(findings, {QStringLiteral("patroni"), member.patroni, oldest.toString()}, member.name);
+        else if (to == 19 && QVersionNumber::fromString(member.patroni) == oldest)
+            addFinding(findings, {QStringLiteral("patroni-rewinds"), member.patroni}, member.name);
     }
     return findings;
 }

@@ -164,3 +164,14 @@ def test_encodings_and_odd_names(server, check, encoding):
     subprocess.run([BIN + "/psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-h", server.home, "-U", "postgres"], input=statements.encode("latin1"), check=True,
                    env=dict(os.environ, PGDATABASE=database, PGCLIENTENCODING=encoding))
     assert check(database=database) == {("search-path", 'public."caf\udce9 %s"(text)')}
+
+
+def test_changes_of_version_19(server, check):
+    server.sql("""CREATE EXTENSION postgres_fdw; CREATE SERVER remote FOREIGN DATA WRAPPER postgres_fdw;
+        ALTER DATABASE app SET standard_conforming_strings = off;"""
+               + function("errors", "SELECT sync_error_count FROM pg_stat_subscription_stats")
+               + function("escapes", "SELECT x", options="SET standard_conforming_strings = false")
+               + function("standard", "SELECT x", options="SET standard_conforming_strings = on"), "app")
+    assert check(17, 18) == set()
+    assert {finding for finding in check(18, 19) if "it's" not in finding[1]} == functions("removed-name", "errors") | {
+        ("string-literals", "database app"), ("string-literals", "function public.escapes(text)"), ("foreign-read-only", "remote"), ("lock-capacity", "64")}

@@ -2,6 +2,7 @@
 
 import pytest
 
+from howdah.restore.bad_pages import bad_files
 from howdah.restore.files import DAMAGE_CODES, FileMeter, run_watched
 
 
@@ -19,3 +20,12 @@ def test_only_the_time_of_large_files_grows_with_the_data(monkeypatch, first, ex
     for now[0], sizes in [(8, first), (60, "(bundle F/1/9, 8KB, 100.00%)")]:
         assert meter.take("P01 DETAIL: restore file /data/base/5/1 %s checksum 0" % sizes, 500)
     assert meter.transfer_seconds() == expected
+
+
+def test_the_manifest_names_the_bad_pages():
+    manifest = """[target:file]
+pg_data/base/5/7={"checksum":"ab","checksum-page":false,"checksum-page-error":[0,[2,4]],"size":8192}
+pg_data/base/5/8={"checksum":"ab","checksum-page":true,"size":8192}
+pg_tblspc/16390/PG_18_202506291/5/9.1={"checksum-page":false,"size":100}
+"""
+    assert [(bad["file"], bad["pages"]) for bad in bad_files(manifest)] == [("base/5/7", "0, 2-4"), ("pg_tblspc/16390/PG_18_202506291/5/9.1", "")]

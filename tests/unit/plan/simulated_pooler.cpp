@@ -8,11 +8,6 @@ bool simulatePooler(HostFacts &host, const Command &command)
 {
     const QStringList argv = command.argv();
     const QStringList args = argv.mid(argv.indexOf("howdah") + 1);
-    if (command.display().endsWith(QLatin1String("/pgbouncer --version"))) {
-        EXPECT_TRUE(host.installed.contains("pgbouncer"));
-        host.installed["pgbouncer"] = "1.24.1-1";
-        return true;
-    }
     if (!command.display().contains(QLatin1String("SHOW VERSION")))
         return false;
     std::erase_if(host.listeners, [](const Listener &listener) { return listener.process == u"pgbouncer"; });

@@ -139,7 +139,7 @@ void Simulation::switchover(const QString &leader)
 void Simulation::carryOut(const Step &step, const Command &command)
 {
     const QStringList argv = command.argv();
-    if (simulateUsers(facts, command))
+    if (simulateUsers(facts, command) || step.id.endsWith(u"/versions"))
         return;
     if ((argv.first() == QLatin1String("sh") || argv.first() == QLatin1String("bash")) && !isInSession(command))
         runScript(step, command);

@@ -9,7 +9,8 @@ namespace howdah::test {
 /// The version in which a package is installed.
 [[nodiscard]] inline QString simulatedVersion(const QString &package)
 {
-    static const QMap<QString, QString> versions{{"pgbackrest", "2.55.1"}, {"patroni", "4.0.7"}};
+    static const QMap<QString, QString> versions{
+        {"pgbackrest", "2.55.1"}, {"patroni", "4.0.7"}, {"pgbouncer", "1.24.1-1"}};
     return versions.value(package, "1.0");
 }
 

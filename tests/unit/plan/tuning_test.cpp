@@ -1,4 +1,6 @@
 #include "core/plan/tuning.h"
+
+#include "core/project/parameter_table.h"
 #include "core/project/validation.h"
 
 #include <gtest/gtest.h>
@@ -172,6 +174,14 @@ TEST(ScaledTuning, AppliesOnlyIfTheProjectAsks)
     EXPECT_EQ(scaled["autovacuum_vacuum_cost_limit"], "2000");
     EXPECT_EQ(scaled["io_workers"], "16");
     EXPECT_EQ(scaled["wal_compression"], "lz4");
+    for (const int version : {18, 19}) {
+        for (const QString &name : tunedParameters(large, postgres, {version}).keys())
+            EXPECT_TRUE(std::ranges::any_of(parameterRows(),
+                                            [&](const ParameterRow &row) {
+                                                return row.name == name && row.first <= version && version <= row.last;
+                                            }))
+                << name.toStdString() << " in " << version;
+    }
     EXPECT_FALSE(tunedParameters(large, postgres, {17}).contains("io_workers"));
     EXPECT_FALSE(tunedParameters(large, postgres, {14}).contains("wal_compression"));
     EXPECT_FALSE(tunedParameters(large, postgres, {18, PackageSource::Custom}).contains("wal_compression"));

@@ -76,8 +76,7 @@ TEST(Platform, others_are_refused_and_told_what_is_known)
           std::tuple{"rocky", "rhel centos fedora", "90"}}) {
         const Result<Platform> platform = platformFor(Project(), osOf(id, idLike, version));
         ASSERT_FALSE(platform) << id << version;
-        EXPECT_THAT(platform.error().hint.toStdString(),
-                    HasSubstr("Debian 12, 13; Ubuntu 22.04, 24.04, 26.04; Red Hat"));
+        EXPECT_THAT(platform.error().hint.toStdString(), HasSubstr("Debian 12, 13; Ubuntu 24.04, 26.04; Red Hat"));
     }
 }
 

@@ -198,13 +198,26 @@ const std::vector<Case> cases = {
 
     {"PackageNotOffered", [](World &w) { of(w, "pg1").candidates.remove(QStringLiteral("patroni")); }, "pg1",
      "packages", problem, "provides patroni"},
-    {"NoListsYet",
+    {"OnlyTheListOfMain",
      [](World &w) {
-         of(w, "pg1").candidates.clear();
-         of(w, "pg1").installed.insert(QStringLiteral("haproxy"), QStringLiteral("1"));
-         of(w, "pg1").candidates.insert(QStringLiteral("haproxy"), QStringLiteral("1"));
+         of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
+         of(w, "pg1").hasAllPackageLists = false;
      },
-     "pg1", "packages", unknown, "no package lists"},
+     "pg1", "packages", unknown, "package lists"},
+    {"PoolerWithoutTheFixOfTransactionMode",
+     [](World &w) {
+         w.project.pooler.enabled = true;
+         w.gather();
+         of(w, "lb1").installed.insert(QStringLiteral("pgbouncer"), QStringLiteral("1.26.1-1"));
+     },
+     "lb1", "package-defect", Verdict::Warning, "CVE-2026-145683"},
+    {"TooLittleMemoryForDnf",
+     [](World &w) {
+         of(w, "lb1").os = {"rocky", "rhel", "9.6", {}, "Rocky Linux 9.6", "x86_64"};
+         of(w, "lb1").packageManager = "dnf";
+         of(w, "lb1").memory = gibi;
+     },
+     "lb1", "memory", Verdict::Warning, "dnf"},
     {"SourceComesLater",
      [](World &w) {
          w.project.packages.source = PackageSource::Pgdg;
@@ -225,7 +238,7 @@ const std::vector<Case> cases = {
                                      {QStringLiteral("7"), {}, 17, {}, {}, {}});
      },
      "pg1", "plan", problem, "already contains a PostgreSQL 17 cluster"},
-    {"InstanceStorage", [](World &w) { formatsNvme(w, "nvme-1", "Amazon EC2 NVMe Instance Storage"); }, "pg1", "disk",
+    {"InstanceStorage", [](World &w) { formatsNvme(w, "nvme-1", "Amazon EC2 NVMe Instance Storage"); }, "pg1", "plan",
      Verdict::Warning, "instance storage"},
     {"KernelNameOfAnNvme", [](World &w) { formatsNvme(w, "/dev/nvme1n1", "Amazon Elastic Block Store"); }, "pg1",
      "disk", Verdict::Warning, "can change after a reboot"},

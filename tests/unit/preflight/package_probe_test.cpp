@@ -73,6 +73,25 @@ esac
               "--setopt=codeready-builder-for-rhel-9-x86_64-rpms.enabled=1\n");
 }
 
+TEST(PackageProbe, a_missing_dependency_names_the_tree_of_the_minor_release)
+{
+    EXPECT_THAT(RockyHost().probe("Error:\n - nothing provides libllvm needed by postgresql17\n").hint.toStdString(),
+                HasSubstr("rhel-9.6"));
+}
+
+TEST(PackageProbe, a_killed_dnf_is_a_lack_of_memory)
+{
+    RockyHost world;
+    world.probe("Operation aborted.\n");
+    const QTemporaryDir folder;
+    writeProgram(folder.path(), "dnf", "kill -KILL $$\n");
+    QStringList argv = world.host->ran().front().argv();
+    argv.replaceInStrings("-p /run", "-p " + folder.path());
+    const PreflightItem item = RockyHost().probe(runHere(Command::program(argv), {}, folder.path()).out);
+    EXPECT_EQ(item.verdict, Verdict::Problem);
+    EXPECT_THAT(item.hint.toStdString(), HasSubstr("2 GiB"));
+}
+
 TEST(PackageProbe, other_hosts_are_not_asked)
 {
     RockyHost world;

@@ -32,7 +32,8 @@ inline HostFacts freshFacts(const Project &project, const Host &host)
     facts.mounts = {{QStringLiteral("/dev/sda1"), QStringLiteral("/"), QStringLiteral("ext4"),
                      QStringLiteral("rw,relatime"), 20 * gibi, 15 * gibi}};
     for (const QString &package : wantedPackages(project, host, facts).value_or(QStringList()))
-        facts.candidates.insert(package, QStringLiteral("1.0"));
+        facts.candidates.insert(package, QStringLiteral("9.0"));
+    facts.hasAllPackageLists = true;
     facts.listeners = {{QStringLiteral("0.0.0.0"), 22, QStringLiteral("sshd")}};
     return facts;
 }

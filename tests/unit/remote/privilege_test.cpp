@@ -67,6 +67,16 @@ TEST_F(PrivilegeTest, anExpiredPasswordMustBeChanged)
     EXPECT_TRUE(line.error().hint.contains(QStringLiteral("new password"))) << line.error().hint.toStdString();
 }
 
+TEST_F(PrivilegeTest, theNoticeOfCloudInitNamesTheUser)
+{
+    answers_ << Answer{QStringLiteral("id -u"),
+                       {142, "Please login as the user \"ec2-user\" rather than the user \"root\".\n\n", {}}};
+    const auto line = wrap(command_);
+    ASSERT_FALSE(line);
+    EXPECT_EQ(line.error().kind, ErrorKind::Auth);
+    EXPECT_TRUE(line.error().hint.contains(QStringLiteral("ec2-user"))) << line.error().hint.toStdString();
+}
+
 TEST_F(PrivilegeTest, rootNeedsNoSudo)
 {
     logsInAs(0);

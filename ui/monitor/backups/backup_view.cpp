@@ -222,7 +222,7 @@ void BackupView::showChosen()
         return;
     const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup->stopped));
     chosen_->setText(backup->failed
-                         ? tr("This backup contains pages with checksum errors and is not counted as restorable.")
+                         ? tr("This backup contains pages with checksum errors. A restore uses it only on request.")
                      : model_->isEarlier(table_->currentIndex().row())
                          ? tr("This backup is from before the major version changed. You can restore it as a copy, or "
                               "recover a table or database from it.")

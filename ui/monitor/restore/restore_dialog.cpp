@@ -60,6 +60,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
       repository_(new QComboBox),
       walTimeline_(new QComboBox),
       inPlace_(new QCheckBox(tr("Overwrite the current data &in place"))),
+      badPages_(new QCheckBox(tr("Allow corrupt pa&ges if no intact backup leads to the target"))),
       formerPath_(new QLineEdit),
       bucketTime_(new QLineEdit)
 {
@@ -78,6 +79,9 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
     inPlace_->setObjectName(QStringLiteral("inPlace"));
     form_->addRow(QString(), inPlace_);
     form_->setRowVisible(inPlace_, false);
+    badPages_->setObjectName(QStringLiteral("allowBadPages"));
+    form_->addRow(QString(), badPages_);
+    form_->setRowVisible(badPages_, false);
     addEarlierRepository();
     choices_->checkedButton()->setFocus();
 
@@ -91,7 +95,8 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
     connect(target_, &TargetField::changed, this, &RestoreDialog::replan);
     for (QComboBox *box : {on_, repository_, walTimeline_})
         connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::replan);
-    connect(inPlace_, &QCheckBox::toggled, this, &RestoreDialog::replan);
+    for (QCheckBox *box : {inPlace_, badPages_})
+        connect(box, &QCheckBox::toggled, this, &RestoreDialog::replan);
     connect(timeline_, &RestoreTimeline::picked, this,
             [this](qint64 time) { target_->setTime(QDateTime::fromSecsSinceEpoch(time, Qt::UTC)); });
 }
@@ -181,6 +186,7 @@ RestoreOrder RestoreDialog::orderFor(const RecoveryTarget &target) const
                        choice() != Choice::Cluster};
     order.repository = std::max(1, repository_->currentIndex() + 1);
     order.inPlace = !order.onlyCopy && inPlace_->isChecked();
+    order.allowBadPages = badPages_->isChecked();
     const QString typed = bucketTime_->text().trimmed();
     const std::optional<QDateTime> time = readMoment(typed, QDateTime::currentDateTime());
     order.earlier = {formerPath_->text().trimmed(), time && !typed.isEmpty() ? timeTarget(*time).value : typed};
@@ -198,6 +204,9 @@ void RestoreDialog::showRepository()
     std::vector<BackupStatus> usable =
         choice() == Choice::Cluster ? std::vector<BackupStatus>() : status.earlierBackups;
     usable.insert(usable.end(), status.backups.begin(), status.backups.end());
+    form_->setRowVisible(badPages_, badPages_->isChecked() || orderFor({}).earlier.isSet()
+                                        || std::ranges::any_of(usable, &BackupStatus::failed));
+    std::erase_if(usable, [&](const BackupStatus &backup) { return backup.failed && !badPages_->isChecked(); });
     target_->setBackups(usable);
     timeline_->setHistory(restorableStretches(period, abandonedTimelines(monitor)), status.backups, now);
     const QDateTime time = target_->time();

@@ -56,6 +56,7 @@ private:
     QComboBox *repository_;
     QComboBox *walTimeline_;
     QCheckBox *inPlace_;
+    QCheckBox *badPages_;
     QLineEdit *formerPath_;
     QLineEdit *bucketTime_;
     ExtractFields *extract_ = nullptr;

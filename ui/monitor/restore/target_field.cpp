@@ -106,8 +106,6 @@ void TargetField::setBackups(const std::vector<BackupStatus> &backups)
     const QVariant selected = backup_->currentData();
     backup_->clear();
     for (const BackupStatus &backup : backups) {
-        if (backup.failed)
-            continue;
         const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup.stopped));
         backup_->insertItem(0, QStringLiteral("%1, %2 (%3)").arg(end, backup.type, backup.label), backup.label);
         backup_->setItemData(0, backup.stopped, backupEndRole);

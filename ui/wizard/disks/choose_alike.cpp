@@ -56,10 +56,9 @@ std::vector<Host> chooseAlike(const Project &project, const ClusterFacts &facts)
             if (!host.has(Role::Postgres) || known == facts.constEnd() || host.devices.contains(mountPoint))
                 continue;
             std::vector<const BlockDevice *> free = freeDevices(project, host, *known);
-            if (pattern)
-                free.erase(std::remove_if(free.begin(), free.end(),
-                                          [&](const BlockDevice *device) { return !isLike(*device, *pattern); }),
-                           free.end());
+            std::erase_if(free, [&](const BlockDevice *device) {
+                return pattern ? !isLike(*device, *pattern) : device->isInstanceStorage();
+            });
             const auto best = std::max_element(
                 free.begin(), free.end(), [](const BlockDevice *a, const BlockDevice *b) { return a->size < b->size; });
             if (best == free.end())

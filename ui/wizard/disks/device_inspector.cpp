@@ -171,6 +171,8 @@ void DeviceInspector::showOffer()
     QStringList lines{tr("These blank disks will be formatted, mounted at %1 and used for the data directory:")
                           .arg(offer->mountPoint),
                       offer->devices.join(comma)};
+    if (workspace_.knowledge.facts(host_)->device(path_)->isInstanceStorage())
+        lines << tr("This is instance storage, which is erased when the instance stops.");
     if (!offer->unmatched.isEmpty())
         lines << tr("No matching blank disk was found on %1.").arg(offer->unmatched.join(comma));
     offer_->setText(lines.join(QLatin1Char('\n')));

@@ -226,7 +226,7 @@ void DisksPage::selectBlankDisk()
             continue;
         const BlockDevice *largest = nullptr;
         for (const BlockDevice &device : facts->devices) {
-            if ((largest == nullptr || device.size > largest->size)
+            if ((largest == nullptr || device.size > largest->size) && !device.isInstanceStorage()
                 && devices_->indexOf(host->name, device.path).isValid()
                 && dataDiskOffer(workspace_, host->name, device.path))
                 largest = &device;

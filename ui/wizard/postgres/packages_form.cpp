@@ -17,10 +17,14 @@ bool sameNames(const QString &typed, const QString &value)
 /// The version that the hosts would install if the project names none.
 QString automaticVersionText(const Workspace &workspace)
 {
+    const Project &project = workspace.document.project();
+    Project automatic;
+    automatic.postgres.pgdgVersion = project.postgres.pgdgVersion;
+    automatic.packages = project.packages;
     QStringList versions;
-    for (const Host *host : workspace.document.project().withRole(Role::Postgres)) {
+    for (const Host *host : project.withRole(Role::Postgres)) {
         if (const HostFacts *facts = workspace.knowledge.facts(host->name)) {
-            if (const Result<Platform> platform = platformFor(Project(), facts->os))
+            if (const Result<Platform> platform = platformFor(automatic, facts->os))
                 versions << QString::number(platform->postgresVersion);
         }
     }

@@ -1,3 +1,4 @@
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/recipes.h"
 
 #include "core/facts/host/upstream_version.h"
@@ -342,6 +343,7 @@ void planEtcd(const PlanContext &context, PlanBuilder &plan)
 
         StepBuilder step(stepId(*host, "etcd"), facts, PlanText::tr("Configure and start etcd"));
         step.needs({stepId(*host, "packages"), stepId(*host, "firewall"), stepId(*host, "metrics-guard")});
+        step.needs(versionSteps(context));
         refuseUnfit(context, *host, step);
         const bool joins = members.isJoining(*host);
         addEtcdDirectories(context, *host, step);

@@ -3,6 +3,7 @@
 #include "core/facts/host/fstab.h"
 #include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/project/file/file_marks.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
@@ -123,7 +124,7 @@ void planList(const PlanContext &context, const EtcdVoters &voters, PlanBuilder 
                      PlanText::tr("Remove etcd members"));
     // No voter reboots any more then. Whoever comes can come at once, and is let in: fewer voters than before are there for seconds only.
     for (const Host *host : context.project.withRole(Role::Etcd))
-        step.needs({stepId(*host, "packages"), stepId(*host, "firewall")});
+        step.needs(QStringList{stepId(*host, "packages"), stepId(*host, "firewall")} + versionSteps(context));
     if (!voters.leaving.isEmpty())
         step.add(
             Act::always(PlanText::tr("Remove %1 from the etcd cluster").arg(voters.leaving.join(QStringLiteral(", "))),

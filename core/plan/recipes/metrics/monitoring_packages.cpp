@@ -80,7 +80,7 @@ std::vector<MonitoringPackage> monitoringPackagesOf(const Project &project, cons
     return packages;
 }
 
-/// False if the facts cannot tell: the host has no package lists yet, or gets another source first.
+/// False if the facts cannot tell: the host lacks a package list, or gets another source first.
 bool isKnownToBeUnavailable(const PlanContext &context, const Host &host, const QString &package)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -89,11 +89,9 @@ bool isKnownToBeUnavailable(const PlanContext &context, const Host &host, const 
         return false;
     if (!context.project.packages.folder.isEmpty())
         return !hasPackage(context.inputs.packages, package);
-    const bool hasLists = std::any_of(facts.candidates.keyBegin(), facts.candidates.keyEnd(),
-                                      [&](const QString &name) { return !facts.installed.contains(name); });
     const bool getsSource =
         platform.source == PackageSource::Custom && facts.file(platform.repositoryFile).kind != FileKind::File;
-    return hasLists && !getsSource && !facts.candidates.contains(package);
+    return facts.hasAllPackageLists && !getsSource && !facts.candidates.contains(package);
 }
 
 void refuseUnavailablePackage(const PlanContext &context, const Host &host, const MonitoringPackage &package,

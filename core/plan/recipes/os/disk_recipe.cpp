@@ -2,6 +2,7 @@
 
 #include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
@@ -20,6 +21,16 @@ bool mayWipe(const Project &project, const Host &host, const HostFacts &facts, c
     return found != nullptr && project.disks.mayWipe(host.name, found->stableId);
 }
 
+std::vector<Note> instanceStorageNotes(const HostFacts &facts, const QString &device, const QString &mountPoint)
+{
+    const BlockDevice *found = facts.device(device);
+    if (found == nullptr || !found->isInstanceStorage())
+        return {};
+    return {{PlanText::tr("puts %1 of %2 on instance storage (%3, %4), which is erased when the instance stops")
+                 .arg(mountPoint, facts.host, found->path, found->model),
+             PlanText::tr("use a persistent volume, unless the member may lose its data whenever it stops")}};
+}
+
 void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &mountPoint)
 {
     if (facts.mountAt(mountPoint) == nullptr) {
@@ -29,7 +40,8 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
                                          "device, or set disks.mode to none")));
         return;
     }
-    step.add(Directory{mountPoint, QStringLiteral("postgres"), QStringLiteral("postgres"), 0755});
+    if (step.add(Directory{mountPoint, QStringLiteral("postgres"), QStringLiteral("postgres"), 0755}))
+        step.note(instanceStorageNotes(facts, facts.mountAt(mountPoint)->source, mountPoint));
 }
 
 void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
@@ -77,7 +89,7 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : project.withRole(Role::Postgres)) {
         HostFacts facts = context.factsOf(*host); // each line of fstab comes to those that were added before
         StepBuilder step(stepId(*host, "disks"), facts, PlanText::tr("Prepare disks"));
-        step.needs(stepId(*host, "packages"));
+        step.needs(QStringList{stepId(*host, "packages")} + versionSteps(context));
         QMap<QString, QString> used; // two names may be of one device, which only the facts know
         for (const QString &mountPoint : project.disks.mountPoints) {
             if (project.disks.mode == DiskMode::OwnershipOnly) {
@@ -94,7 +106,8 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
                 used.insert(found->path, mountPoint);
             }
             const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
-            step.add(wanted);
+            if (step.add(wanted))
+                step.note(instanceStorageNotes(facts, device, mountPoint));
             wanted.addToFstab(facts);
         }
         addLabel(step, context, *host);

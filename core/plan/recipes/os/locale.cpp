@@ -3,6 +3,8 @@
 #include "core/plan/plan_text.h"
 #include "core/tools/host_script.h"
 
+#include <QVersionNumber>
+
 #include <algorithm>
 
 namespace howdah {
@@ -23,6 +25,17 @@ bool sortsEverywhereAlike(const QString &locale)
 {
     static const QStringList byNumber{QStringLiteral("c"), QStringLiteral("posix"), QStringLiteral("c.utf8")};
     return byNumber.contains(plain(locale));
+}
+
+bool maySortDifferently(const QString &locale, const QString &libc, const QString &other)
+{
+    if (libc.isEmpty() || other.isEmpty() || libc == other)
+        return false;
+    // C.UTF-8 sorts strictly by code point since glibc 2.35, and in the 2.34 of Enterprise Linux 9.
+    const auto isOld = [](const QString &name) {
+        return QVersionNumber::fromString(name.section(u' ', -1)) < QVersionNumber(2, 34);
+    };
+    return !sortsEverywhereAlike(locale) || (plain(locale) == u"c.utf8" && (isOld(libc) || isOld(other)));
 }
 
 // Those that sort by number are in the C library itself.

@@ -86,7 +86,7 @@ std::vector<ManagedFile> wantedSources(const Project &project, const PlanInputs 
     const bool isYum = facts.packageManager == QLatin1String("dnf");
     std::vector<ManagedFile> files;
     if (platform.source == PackageSource::Pgdg)
-        files = isYum ? yumSource(platform, facts) : aptSource(platform, facts);
+        files = isYum ? yumSource(project, platform, facts) : aptSource(platform, facts);
     if (platform.source == PackageSource::Custom)
         files = {{platform.repositoryFile, Secret(project.packages.repository.definition)}};
     if (platform.source == PackageSource::Custom && !inputs.repositoryKey.isEmpty())

@@ -14,6 +14,7 @@ namespace howdah {
 /// Two entries of one source that name different keys keep apt from reading any: where there is another, a file of ours is switched off.
 [[nodiscard]] std::vector<ManagedFile> aptSource(const Platform &platform, const HostFacts &facts);
 
-[[nodiscard]] std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &facts);
+[[nodiscard]] std::vector<ManagedFile> yumSource(const Project &project, const Platform &platform,
+                                                 const HostFacts &facts);
 
 } // namespace howdah

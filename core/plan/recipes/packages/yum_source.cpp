@@ -1,6 +1,8 @@
 #include "core/plan/recipes/packages/package_sources.h"
 
 #include "core/plan/recipes/packages/covered_versions.h"
+#include "core/project/availability/pooler.h"
+#include "core/project/monitoring/monitoring.h"
 
 #include <QRegularExpression>
 
@@ -11,7 +13,11 @@ namespace howdah {
 
 namespace {
 
+/// The hosts that install from a repository.
+enum class YumUsers { Postgres, Extras, Epel };
+
 struct YumRepository {
+    YumUsers users;
     const char *id;
     const char *title;
     /// Of a repository that has the same packages, in its name or address. %1 = PostgreSQL's version, here and below.
@@ -26,14 +32,15 @@ constexpr auto pgdgKey =
 
 // pgBackRest and Patroni lean on EPEL. Of PGDG's extras only what the system has not, or has too old: EL 8's HAProxy is of 2018.
 constexpr std::array<YumRepository, 4> yumRepositories{{
-    {"howdah-pgdg%1", "PostgreSQL %1", R"(pgdg[-_]?%1\b|/%1/redhat/)",
+    {YumUsers::Postgres, "howdah-pgdg%1", "PostgreSQL %1", R"(pgdg[-_]?%1\b|/%1/redhat/)",
      "https://download.postgresql.org/pub/repos/yum/%1/redhat/rhel-$releasever-$basearch", pgdgKey},
-    {"howdah-pgdg-common", "PostgreSQL, packages of all versions", R"(pgdg[-_]?common|/common/redhat/)",
+    {YumUsers::Postgres, "howdah-pgdg-common", "PostgreSQL, packages of all versions",
+     R"(pgdg[-_]?common|/common/redhat/)",
      "https://download.postgresql.org/pub/repos/yum/common/redhat/rhel-$releasever-$basearch", pgdgKey},
-    {"howdah-pgdg-extras", "PostgreSQL, what its clusters need", R"(pgdg.*extras|/extras/redhat/)",
+    {YumUsers::Extras, "howdah-pgdg-extras", "PostgreSQL, what its clusters need", R"(pgdg.*extras|/extras/redhat/)",
      "https://download.postgresql.org/pub/repos/yum/extras/redhat/rhel-$releasever-$basearch", pgdgKey,
      "includepkgs=etcd%4\n"},
-    {"howdah-epel", "Extra Packages for Enterprise Linux", R"(epel(?!-?(testing|debug|source|next)))",
+    {YumUsers::Epel, "howdah-epel", "Extra Packages for Enterprise Linux", R"(epel(?!-?(testing|debug|source|next)))",
      "https://dl.fedoraproject.org/pub/epel/%2/Everything/$basearch",
      "https://dl.fedoraproject.org/pub/epel/RPM-GPG-KEY-EPEL-%2"},
 }};
@@ -60,9 +67,20 @@ QStringList activeOn(const HostFacts &facts, const QString &ownFile)
     return found;
 }
 
+/// dnf reads the metadata of every repository into memory, and a load balancer is usually the smallest host.
+bool needsYumRepository(YumUsers users, const Project &project, const Platform &platform, const Host *host)
+{
+    if (host == nullptr || host->has(Role::Postgres) || !project.packages.extra.isEmpty()
+        || (runsPooler(project, *host) && users != YumUsers::Extras))
+        return true;
+    if (users == YumUsers::Extras)
+        return host->has(Role::Etcd) || platform.modules == Modules::On;
+    return users == YumUsers::Epel && exportsMetrics(project);
+}
+
 } // namespace
 
-std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &facts)
+std::vector<ManagedFile> yumSource(const Project &project, const Platform &platform, const HostFacts &facts)
 {
     const QStringList active = activeOn(facts, platform.pgdgFile);
     const bool isArm = facts.os.architecture == QLatin1String("aarch64");
@@ -75,10 +93,15 @@ std::vector<ManagedFile> yumSource(const Platform &platform, const HostFacts &fa
     };
     QString text = QStringLiteral("# Written by Howdah: the PGDG repositories and their dependencies.\n");
     bool isComplete = true;
+    // Installed packages get their updates from a repository that was added earlier.
+    const QString present = QString::fromUtf8(facts.file(platform.pgdgFile).content.value_or(Secret()).reveal());
     const QStringList versions = coveredVersions(platform, facts, platform.pgdgFile, QStringLiteral("[howdah-pgdg%1]"));
     for (const YumRepository &one : yumRepositories) {
         const bool isPerVersion = QLatin1String(one.id).contains(QLatin1String("%1"));
         for (const QString &version : isPerVersion ? versions : versions.first(1)) {
+            if (!needsYumRepository(one.users, project, platform, project.findHost(facts.host))
+                && !present.contains(u'[' + filled(one.id, version) + u']'))
+                continue;
             const QRegularExpression known(filled(one.known, version), QRegularExpression::CaseInsensitiveOption);
             if (std::any_of(active.begin(), active.end(), [&](const QString &found) { return found.contains(known); }))
                 continue;

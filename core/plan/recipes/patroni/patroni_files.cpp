@@ -1,5 +1,6 @@
 #include "core/plan/recipes/patroni/patroni_files.h"
 
+#include "core/facts/postgres/output_plugins.h"
 #include "core/plan/firewall_rules.h"
 #include "core/plan/host_size.h"
 #include "core/plan/recipes/adoption/take_over.h"
@@ -7,6 +8,7 @@
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/member_tags.h"
+#include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
@@ -286,6 +288,8 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
         parameters.insert(QStringLiteral("archive_timeout"), QStringLiteral("60s"));
     if (!project.postgres.tempParent.isEmpty() && !parameters.contains(QStringLiteral("temp_tablespaces")))
         parameters.insert(QStringLiteral("temp_tablespaces"), QLatin1String(tempTablespace));
+    if (const QString plugins = wantedOutputPlugins(context); !plugins.isEmpty())
+        parameters.insert(outputPluginsParameter, plugins);
     // Causes and logs are read from the journal.
     if (anyMemberCollectsLogs(context) && !parameters.contains(QStringLiteral("logging_collector")))
         parameters.insert(QStringLiteral("logging_collector"), QStringLiteral("off"));
@@ -389,6 +393,8 @@ Map patroniConfig(const PlanContext &context, const Host &host)
                    Map{{QStringLiteral("auth-local"), "peer"}}};
     if (project.postgres.dataChecksums)
         initdb.emplace_back("data-checksums");
+    else if (platform.postgresVersion >= 18) // initdb enables them by default
+        initdb.emplace_back("no-data-checksums");
     if (!project.postgres.walParent.isEmpty())
         initdb.emplace_back(Map{{QStringLiteral("waldir"), walDirectory(project)}});
 

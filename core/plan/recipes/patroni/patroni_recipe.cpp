@@ -2,6 +2,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
+#include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
@@ -312,6 +313,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     StepBuilder before(stepId(host, "patroni-files"), facts, PlanText::tr("Write the Patroni configuration"));
     StepBuilder &files = runs ? step : before;
     files.needs({stepId(host, "packages"), stepId(host, "disks"), stepId(host, "time"), stepId(host, "huge-pages")});
+    files.needs(versionSteps(context));
     files.needs(
         {stepId(host, "layout"), stepId(host, "ldap"), stepId(host, "server-files"), stepId(host, "site-files")});
     files.needs(repositoryChangeSteps(context));

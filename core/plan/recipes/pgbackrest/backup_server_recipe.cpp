@@ -30,14 +30,6 @@ void refuseUnusableBackupServer(const PlanContext &context, const Host &member, 
             PlanText::tr("the backup server would admit a revoked certificate that has the name %1").arg(member.name),
             PlanText::tr("run howdahctl renew PROJECT with backup.from_replica set, which gives the members' "
                          "certificates new names")));
-    const QVersionNumber version = pgbackrestVersion(context, member);
-    if (!version.isNull() && version < QVersionNumber(2, 53) && parseIpAddress(member.memberAddress()))
-        step.refuse(refusal("version-too-old",
-                            PlanText::tr("pgBackRest %1 on %2 cannot verify the certificate of a replica that is "
-                                         "addressed by its IP address")
-                                .arg(version.toString(), member.name),
-                            PlanText::tr("install pgBackRest 2.53 or later on every member (PGDG has it), or turn off "
-                                         "backup.from_replica")));
 }
 
 QByteArray backupServerConfig(const PlanContext &context, const Host &host)

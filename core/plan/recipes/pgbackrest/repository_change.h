@@ -3,8 +3,6 @@
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
 
-#include <QVersionNumber>
-
 namespace howdah {
 
 /// Tests new repository settings of a running cluster on every member, and creates the stanza in a new location.
@@ -13,9 +11,6 @@ void planRepositoryChange(const PlanContext &context, PlanBuilder &plan);
 
 /// The steps that must finish before any member's pgbackrest.conf is written.
 [[nodiscard]] QStringList repositoryChangeSteps(const PlanContext &context);
-
-/// Installed, or else the one that will be; null if unknown.
-[[nodiscard]] QVersionNumber pgbackrestVersion(const PlanContext &context, const Host &member);
 
 /// Whether every member will have a pgBackRest with stable block incremental backups. The answer is the same before and after the packages
 /// are installed, so that a deployment converges.

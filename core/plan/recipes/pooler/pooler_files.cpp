@@ -31,6 +31,12 @@ QByteArray poolerConfigText(const PlanContext &context, const Host &host, const 
     const bool isPerTransaction = pooler.mode == PoolMode::Transaction;
     // The derived size also limits the pools of all users of a database together.
     const int databaseLimit = pooler.poolSize > 0 ? 0 : safePoolSize(project);
+    // ignore_startup_parameters exposes CVE-2026-107349. A process that was started with it keeps it, because a reload cannot add a
+    // tracked parameter.
+    const HostFacts &facts = context.factsOf(host);
+    const bool ignoresParameter =
+        facts.unit(instance.unit).active == u"active"
+        && facts.file(instance.config).content.value_or(Secret()).reveal().contains("\nignore_startup_parameters");
     TemplateValues values;
     values.flags = {{QStringLiteral("tls"), project.security.tls}};
     values.text = {
@@ -53,6 +59,8 @@ QByteArray poolerConfigText(const PlanContext &context, const Host &host, const 
         {QStringLiteral("key"), tlsKeyFile(project.cluster, poolerTlsService)},
         {QStringLiteral("mode"), isPerTransaction ? QStringLiteral("transaction") : QStringLiteral("session")},
         {QStringLiteral("prepared_statements"), QString::number(isPerTransaction ? 200 : 0)},
+        {QStringLiteral("float_digits"), ignoresParameter ? QStringLiteral("ignore_startup_parameters =")
+                                                          : QStringLiteral("track_extra_parameters = IntervalStyle,")},
         {QStringLiteral("max_clients"), QString::number(pooler.maxClients)},
         {QStringLiteral("pool_size"), QString::number(pooler.poolSize > 0 ? pooler.poolSize : databaseLimit)},
         {QStringLiteral("database_limit"), QString::number(databaseLimit)},

@@ -1,6 +1,8 @@
+#include "core/facts/postgres/output_plugins.h"
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
@@ -26,9 +28,16 @@ void planOwnSettings(const PlanContext &context, PlanBuilder &plan)
         if (awaitsTakeOver(context, *host)) // that moves them to where Patroni has the last word
             continue;
         const HostFacts &facts = context.factsOf(*host);
-        StepBuilder step(stepId(*host, "own-settings"), facts, PlanText::tr("Reset ALTER SYSTEM overrides"));
+        StepBuilder step(stepId(*host, "own-settings"), facts, PlanText::tr("Correct ALTER SYSTEM settings"));
         step.needs(stepId(*host, "patroni"));
+        const bool setsPlugins = dropsOutputPlugins(context, *host);
+        if (setsPlugins && !facts.settings)
+            setOutputPluginsOn(context, *host, step);
         for (const UnmetSetting &setting : unmetSettings(wanted, facts)) {
+            if (setsPlugins && setting.name == outputPluginsParameter) {
+                setOutputPluginsOn(context, *host, step);
+                continue;
+            }
             if (setting.why != UnmetSetting::Why::Overridden)
                 continue;
             const QString own = setting.next.isEmpty() ? setting.inForce : setting.next;

@@ -47,8 +47,10 @@ def require_slots() -> None:
 
 def error_count() -> int:
     """PostgreSQL 14 does not count them."""
-    return 0 if TARGET.version < 15 else int(TARGET.value("coalesce(sum(apply_error_count + sync_error_count), 0) FROM pg_stat_subscription_stats WHERE "
-                                                          + is_among("subname", map(link_name, RECORD["databases"]))))
+    if TARGET.version < 15:
+        return 0
+    return int(TARGET.value("coalesce(sum(apply_error_count + %s), 0) FROM pg_stat_subscription_stats WHERE %s" % (
+        "sync_error_count" if TARGET.version < 19 else "sync_table_error_count", is_among("subname", map(link_name, RECORD["databases"])))))
 
 
 def await_table_copies() -> None:

@@ -11,7 +11,7 @@ from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, output_of, run, write_synced
 from howdah.progress import Meter
-from howdah.restore.archive import Backup, Damaged, pgbackrest
+from howdah.restore.archive import Backup, Damaged, pgbackrest, pgbackrest_version
 from howdah.restore.order import RESTORE
 from howdah.restore.seed import seed_copy
 from howdah.server.layout import clear_directory, create_copy_directory, has_live_data, link_part, manifest_links, prepare_parts, refuse_shared_parts
@@ -49,11 +49,11 @@ class FileMeter:
         return min(elapsed, self.large_seconds * 100 / self.large_percent) if self.large_percent > 0 else elapsed
 
 
-def links_in_backup(backup: Backup) -> Dict[str, Dict[str, str]]:
+def manifest_of(backup: Backup) -> str:
     for name in ("backup.manifest", "backup.manifest.copy"):
         result = run(pgbackrest("repo-get", "backup/%s/%s/%s" % (RESTORE.stanza, backup["label"], name)))
         if result.returncode not in DAMAGE_CODES and "[backup:target]" in output_of(result):
-            return manifest_links(result.stdout)
+            return result.stdout
     raise Damaged()
 
 
@@ -100,13 +100,14 @@ def prepare_copy(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
 
 def restore_files(backup: Backup, target: List[str], meter: Optional[FileMeter] = None) -> bytes:
     """Returns postgresql.auto.conf as pgBackRest wrote it."""
-    backed_up = links_in_backup(backup)
+    backed_up = manifest_links(manifest_of(backup))
     parts = prepare_copy(backed_up)
     maps = ["--link-map=pg_wal=" + part if link == "pg_wal" else "--tablespace-map=%s=%s" % (os.path.basename(link), part)
             for link, part in parts.items() if link in backed_up]
     argv = ["pgbackrest", "--stanza=" + RESTORE.stanza, "--pg1-path=" + MEMBER.copy, "--delta", "--set=" + backup["label"], *maps,
             "--process-max=%d" % (RESTORE.processes or processes()), "--log-level-console=detail", *target,
             *([] if "--type=immediate" in target else ["--target-timeline=current"]),
+            *(["--no-checksum-page-error"] if backup.get("error") and pgbackrest_version() >= [2, 60] else []),
             *(["--target-action=promote"] if target else []), "restore"]
     status = run_watched(argv, [MEMBER.copy, *parts.values()], backup.get("info", {}).get("size", 0), meter)
     if status == MISSING_FILE:  # before pgBackRest 2.59, an SFTP socket error has this code too

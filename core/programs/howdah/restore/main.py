@@ -10,6 +10,7 @@ import sys
 import tempfile
 
 from howdah.restore.archive import Archive, fetch_command, pgbackrest
+from howdah.restore.bad_pages import accepted_bad_files
 from howdah.restore.clone import clone_from_source
 from howdah.restore.live_state import save_live_state, saved_state_file
 from howdah.restore.order import RESTORE, select_repository
@@ -18,6 +19,7 @@ from howdah.restore.search import find_target
 from howdah.server.layout import has_live_data
 from howdah.server.member import MEMBER
 from howdah.server.private import Server
+from howdah.wal import parse_lsn
 
 ORDERS = [RESTORE]
 
@@ -29,7 +31,11 @@ def prepare_in_place(scratch: str) -> None:
     archive = Archive(scratch)
     if RESTORE.target_kind in ("lsn", "xid", "name"):
         archive.read_segment_size()
-        find_target(archive, RESTORE.timeline, RESTORE.target_kind, RESTORE.target_value)
+        position = find_target(archive, RESTORE.timeline, RESTORE.target_kind, RESTORE.target_value)
+        usable = [backup for backup in archive.backups
+                  if archive.contains(RESTORE.timeline, backup) and parse_lsn(backup.get("lsn", {}).get("stop") or "0/0") <= position]
+        if usable and all(backup.get("error") for backup in usable):
+            accepted_bad_files(usable[0], is_deployment=False)
     save_live_state()
 
 

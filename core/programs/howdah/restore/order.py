@@ -21,6 +21,7 @@ class RestoreOrder(Order):
     seed: bool = False  # start from reflinks to the member's files
     processes: int = 0  # of pgBackRest, if the project sets them
     accepted: str = ""  # the text of the incomplete file, if the DBA has accepted that loss
+    allow_bad_pages: bool = False
     incomplete_file: str
     damaged_file: str = ""
     roles: List[str] = []  # those whose passwords Howdah sets

@@ -8,6 +8,7 @@ from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, TIME, output_of, parse_time, time_text, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, Damaged, Unsuitable, fetch_command
+from howdah.restore.bad_pages import BadFile, accepted_bad_files, name_relations, summary as bad_pages_summary
 from howdah.restore.drop_search import DropSearch
 from howdah.restore.files import restore_files
 from howdah.restore.live_state import apply_logins, live_state
@@ -40,6 +41,7 @@ class Restore:
         self.last_commit: Optional[float] = None
         self.end = 0  # the LSN of the last replayed record
         self.unusable: Dict[str, str] = {}
+        self.bad_pages: List[BadFile] = []
 
     def replay(self, backup: Backup, target: List[str], to_position: bool = False) -> bool:
         """Restores, replays, promotes and inspects the copy. False: the WAL ends before the target."""
@@ -85,6 +87,7 @@ class Restore:
         subscriptions = output_of(psql(server.socket, "SELECT subname FROM pg_subscription ORDER BY 1"))
         self.report["subscriptions"] = values_of(subscriptions) if not self.is_rebuild and not RESTORE.clone_config and not MEMBER.only_copy else []
         self.unusable = unusable_databases(server.socket)
+        name_relations(server.socket, self.bad_pages)
         if not MEMBER.only_copy:
             apply_logins(server, self.unusable)
 
@@ -157,6 +160,8 @@ class Restore:
             problems.append("the WAL ends before backup %s" % newest["label"])
         problems += self.archive.later_timelines(self.timeline, backup, reached, self.end)
         problems += ["database %s does not open: %s" % (json.dumps(name), error) for name, error in sorted(self.unusable.items())]
+        if problems and self.bad_pages:  # the next run needs the consent to both
+            problems.append(bad_pages_summary(backup["label"], self.bad_pages))
         summary = "%s on timeline %d; %s" % (time_text(reached), self.timeline, "; ".join(problems))
         if problems and summary != RESTORE.accepted:
             write_synced(RESTORE.incomplete_file, summary.encode("utf-8", "replace"))
@@ -173,30 +178,43 @@ class Restore:
         RESTORE.target_value = "%X/%X" % divmod(self.position, 1 << 32)
         self.report["drops"] = [dict(command=command, time=time_text(commit.time), xid=commit.xid) for command, commit in drops[:5]]
 
+    def follows_gap_with_bad_pages(self, intact: Backup) -> bool:
+        """Whether a backup with bad pages starts after the first WAL segment that this one lacks."""
+        gap = self.archive.size and self.archive.first_gap(self.timeline, intact)
+        return bool(gap) and not intact.get("error") and any(
+            other.get("error") and self.is_candidate(other) and self.archive.number(other["archive"]["start"]) > self.archive.number(str(gap))
+            for other in self.archive.backups)
+
     def run(self) -> None:
         if self.kind == "before-drop":
             self.aim_before_drop()
-        for backup in self.archive.backups:
+        backups = self.archive.backups
+        for backup in sorted(backups, key=lambda one: bool(one.get("error"))):  # those with page checksum errors come last
             if not self.is_candidate(backup):
                 continue
-            if backup.get("error") and any(not other.get("error") for other in self.archive.backups[self.archive.backups.index(backup):]):
-                self.report["damaged"].append(backup["label"])  # pgBackRest found wrong page checksums
-                continue
             try:
+                if backup.get("error"):
+                    self.bad_pages = accepted_bad_files(backup, self.is_rebuild or bool(RESTORE.clone_config))
                 if self.is_rebuild:
                     self.recover_to_end(backup)
                 else:
                     self.recover_to_target(backup)
             except Unsuitable:
                 continue
+            except Stop as stop:
+                if stop.args[0] in ("restore-gap", "restore-incomplete") and self.follows_gap_with_bad_pages(backup):
+                    continue
+                raise
             except Damaged:
                 self.report["damaged"].append(backup["label"])
                 continue
+            if not backup.get("error"):
+                self.report["damaged"] += [newer["label"] for newer in backups[:backups.index(backup)] if newer.get("error") and self.is_candidate(newer)]
             if not MEMBER.only_copy:
                 write_synced(MEMBER.copy + "/postgresql.auto.conf", self.auto_conf)
             self.report.update(backup=backup["label"], timeline=self.timeline, unusable=sorted(self.unusable),
                                last_commit=time_text(self.last_commit) if self.last_commit else "")
-            self.report.update(repository=RESTORE.repository, archive_end="".join(self.archive.path(self.timeline)[-1:]))
+            self.report.update(bad_pages=self.bad_pages, repository=RESTORE.repository, archive_end="".join(self.archive.path(self.timeline)[-1:]))
             print("howdah-restored " + json.dumps(self.report))
             return
         if self.report["damaged"]:

@@ -26,16 +26,20 @@ REMOVED_NAMES = [
     (18, "pg_stat_wal", "wal_write wal_sync wal_write_time wal_sync_time"),
     (18, "pg_stat_io", "op_bytes"),
     (18, "pg_attribute", "attcacheoff"),
+    (19, "pg_stat_subscription_stats", "sync_error_count"),
 ]
 # The same for names whose values change.
 CHANGED_NAMES = [
     (17, "", "pg_walfile_name pg_walfile_name_offset pgrowlocks pg_stat_slru pg_stat_reset_slru attstattarget stxstattarget"),
     (18, "pg_backend_memory_contexts", "level"),
+    (19, "select", "json_array"),
+    (19, "pg_stat_activity", "bufferpin"),
 ]
 REMOVED_PARAMETERS = [
     (15, "stats_temp_directory"),
     (16, "force_parallel_mode vacuum_defer_cleanup_age promote_trigger_file lc_collate lc_ctype"),
     (17, "old_snapshot_threshold db_user_namespace trace_recovery_messages"),
+    (19, "io_workers escape_string_warning"),
 ]
 BEFORE_PARAMETER = r"\b(?:(?:current_setting|set_config)\s*\(\s*'+|name\s*=\s*'+|name\s+in\s*\([^)]*'|(?:show|set|reset)\s+(?:local\s+|session\s+)?)"
 RULE_PRIVILEGE = r"\b(?:grant|revoke)\s+(?:\w+\s*,\s*)*rule\s*(?:,|on\b)|\bhas_table_privilege\s*\([^;)]*,\s*'rule'\s*\)"
@@ -43,12 +47,19 @@ RULE_PRIVILEGE = r"\b(?:grant|revoke)\s+(?:\w+\s*,\s*)*rule\s*(?:,|on\b)|\bhas_t
 SUBSCRIBED_TABLES = """pg_subscription JOIN pg_authid AS owner ON owner.oid = subowner AND NOT rolsuper
     JOIN pg_subscription_rel ON srsubid = pg_subscription.oid JOIN pg_class ON pg_class.oid = srrelid"""
 
+ESCAPES_BACKSLASHES = "EXISTS (SELECT FROM unnest(%s) AS entry WHERE entry ~* '^standard_conforming_strings=(of|f|n|0)')"
+
 # Each entry has a version and a query, whose rows are a kind, an object and a detail.
 CLUSTER_QUERIES = [
     (16, """SELECT 'createrole', rolname, '' FROM pg_authid AS creator WHERE rolcreaterole AND NOT rolsuper AND EXISTS (
                 SELECT FROM pg_authid AS other WHERE other.oid >= 16384 AND other.oid <> creator.oid AND NOT other.rolsuper
                     AND NOT pg_has_role(creator.oid, other.oid, 'MEMBER WITH ADMIN OPTION')) ORDER BY 2"""),
     (18, "SELECT 'md5-password', min(rolname::text), count(*) FROM pg_authid WHERE rolpassword LIKE 'md5%' HAVING count(*) > 0"),
+    (19, "SELECT 'md5-warning', min(rolname::text), count(*) FROM pg_authid WHERE rolpassword LIKE 'md5%' HAVING count(*) > 0"),
+    (19, "SELECT 'radius', min(line_number), '' FROM pg_hba_file_rules WHERE auth_method = 'radius' HAVING count(*) > 0"),
+    (19, """SELECT 'string-literals', concat_ws(' in ', 'role ' || nullif(setrole, 0)::regrole, 'database ' || datname), ''
+            FROM pg_db_role_setting LEFT JOIN pg_database ON pg_database.oid = setdatabase WHERE %s""" % (ESCAPES_BACKSLASHES % "setconfig")),
+    (19, "SELECT 'lock-capacity', setting, setting::int * 2 FROM pg_settings WHERE name = 'max_locks_per_transaction'"),
 ]
 DATABASE_QUERIES = [
     (15, """SELECT 'subscription-privileges', subname, min(srrelid::regclass::text) FROM %s
@@ -77,6 +88,9 @@ DATABASE_QUERIES = [
     (18, """SELECT DISTINCT 'time-zone', abbrev, current_setting('TimeZone')
             FROM generate_series(now(), now() + interval '9 months', interval '3 months') AS moment JOIN pg_timezone_abbrevs ON abbrev = to_char(moment, 'TZ')
             WHERE extract(epoch FROM utc_offset) <> extract(timezone FROM moment)"""),
+    (19, "SELECT 'string-literals', 'function ' || oid::regprocedure, '' FROM pg_proc WHERE " + ESCAPES_BACKSLASHES % "proconfig"),
+    (19, """SELECT 'foreign-read-only', min(srvname::text), '' FROM pg_foreign_server JOIN pg_foreign_data_wrapper AS wrapper ON wrapper.oid = srvfdw
+            WHERE fdwname = 'postgres_fdw' HAVING count(*) > 0"""),
 ]
 
 
@@ -138,6 +152,16 @@ def report(kind: str, subject: str, detail: str, database: str) -> None:
         add_finding("text-search-index", subject, detail, database)
     elif kind == "inheritance":
         add_finding("inheritance", subject, detail, database)
+    elif kind == "md5-warning":
+        add_finding("md5-warning", subject, detail)
+    elif kind == "radius":
+        add_finding("radius", subject)
+    elif kind == "string-literals":
+        add_finding("string-literals", subject, "", database)
+    elif kind == "lock-capacity":
+        add_finding("lock-capacity", subject, detail)
+    elif kind == "foreign-read-only":
+        add_finding("foreign-read-only", subject, "", database)
 
 
 def query_catalogs(queries: List[str], database: str) -> List[List[str]]:

@@ -9,6 +9,7 @@ from typing import Dict, List
 from howdah.server.member import MEMBER, program, session
 from howdah.server.private import Server
 from howdah.upgrade.common import add_finding, database_names, has_finding, query_rows
+from howdah.upgrade.order import UPGRADE
 
 
 def pipe_into_trial(dump: List[str], restore: List[str], socket: str, database: str) -> str:
@@ -34,7 +35,7 @@ def restore_database_schema(socket: str, database: str) -> None:
     """pg_dump locks every table, and must leave half of the leader's lock table to the applications."""
     tables, locks = map(int, query_rows(2, """SELECT count(*), current_setting('max_locks_per_transaction')::int8 * current_setting('max_connections')::int8
                                               FROM pg_class WHERE relkind IN ('r', 'p') AND oid >= 16384""", database)[0])
-    if tables > locks // 2:
+    if tables > locks // (4 if UPGRADE.old_version >= 19 else 2):
         add_finding("many-tables", str(tables), "", database)
         return
     replaces = ["--clean"] if database in ("template1", "postgres") else []

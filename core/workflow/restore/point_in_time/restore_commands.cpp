@@ -44,7 +44,8 @@ VerifiedRestore verifiedRestoreOf(const Project &project, const RestoreOrder &or
             .repository = order.repository,
             .seed = true,
             .earlier = order.earlier,
-            .usedTimeline = order.leaderTimeline};
+            .usedTimeline = order.leaderTimeline,
+            .allowBadPages = order.allowBadPages};
 }
 
 } // namespace

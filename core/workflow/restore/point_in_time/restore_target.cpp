@@ -154,6 +154,32 @@ private:
     const std::vector<LeftBranch> branches_;
 };
 
+/// For a target that no intact backup leads to.
+void chooseBackupWithBadPages(ClusterStatus status, const ClusterFacts &facts, const RestoreOrder &order,
+                              TargetAssessment &result)
+{
+    for (std::vector<BackupStatus> *backups : {&status.backups, &status.earlierBackups}) {
+        for (BackupStatus &backup : *backups)
+            backup.failed = false;
+    }
+    const TargetAssessor assessor(status, facts, order);
+    const std::optional<BackupStatus> current = assessor.startingBackup();
+    result.backup = current ? current : assessor.earlierBackup();
+    if (!result.backup)
+        return;
+    result.isEarlier = !current;
+    result.effects
+        << Words::tr(
+               "Backup %1 has pages with checksum errors. They are restored as they are, and the result names them.")
+               .arg(result.backup->label);
+    if (!order.allowBadPages && !result.refused)
+        result.refused =
+            refusal("backup-damaged",
+                    Words::tr("every backup that leads to this target has pages with checksum errors, including %1")
+                        .arg(result.backup->label),
+                    Words::tr("to restore it with those pages, allow corrupt pages (--allow-bad-pages)"));
+}
+
 QString whatTargetIncludes(const RecoveryTarget &target)
 {
     switch (target.kind) {
@@ -202,6 +228,8 @@ TargetAssessment assessTarget(const Project &project, const ClusterStatus &statu
         result.backup = assessor.earlierBackup();
         result.isEarlier = result.backup.has_value();
     }
+    if (!result.backup)
+        chooseBackupWithBadPages(status, facts, order, result);
     if (!result.backup) {
         result.refused = result.refused.value_or(assessor.missingBackup());
         return result;

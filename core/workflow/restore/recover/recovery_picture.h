@@ -27,6 +27,7 @@ struct RestoreOrder {
     bool inPlace = false; ///< overwrite the members' data instead of keeping it; needs no free space
     bool temporary = false; ///< with onlyCopy: its directory has a name that no copy of the user has
     EarlierRepository earlier{};
+    bool allowBadPages = false; ///< use a backup with page checksum errors if no other leads to the target
 };
 
 enum class RestoreMethod {

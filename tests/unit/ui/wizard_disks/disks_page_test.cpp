@@ -359,6 +359,27 @@ TEST(UseForData, IsOneClickAndOneUndoStepForAllHosts)
     EXPECT_EQ(shown.project(), projectWithoutDisks());
 }
 
+TEST(UseForData, NeverPreselectsInstanceStorage)
+{
+    Shown shown(projectWithoutDisks());
+    ClusterFacts facts;
+    for (const Host *host : shown.project().withRole(Role::Postgres)) {
+        HostFacts &own = facts[host->name] = *shown.workspace->knowledge.facts(host->name);
+        for (BlockDevice &device : own.devices)
+            device.model = device.model.contains("Samsung") ? "Amazon EC2 NVMe Instance Storage" : device.model;
+        shown.workspace->knowledge.setAnswer(host->name, own);
+    }
+    EXPECT_TRUE(shown.says("instance storage")) << "the disk that is already selected";
+    shown.page = std::make_unique<DisksPage>(*shown.workspace);
+    shown.page->show();
+    EXPECT_TRUE(shown.says("nvme2n1"));
+    EXPECT_FALSE(shown.says("instance storage"));
+    Project project = diskProject();
+    for (Host &host : project.hosts)
+        host.devices.clear();
+    EXPECT_TRUE(ui::chooseAlike(project, facts)[0].devices.value("/data1").contains("Intel"));
+}
+
 TEST(UseForData, NeverTakesADiskWithData)
 {
     const Shown shown(projectWithoutDisks());

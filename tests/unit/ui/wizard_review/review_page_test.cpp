@@ -411,10 +411,12 @@ TEST_F(ReviewPages, AComparisonSupersedesOnlyWhatItChecksAgain)
     ASSERT_TRUE(says("has no block device"));
     ClusterFacts facts = bareFacts(project);
     facts["pg3"].listeners.push_back({"0.0.0.0", 8008, "squatter"});
+    facts["pg2"].rebootRequired = true;
     workspace->comparison.show(comparedWith(*workspace, facts, QDateTime::currentDateTimeUtc().addSecs(1)));
     EXPECT_FALSE(says("has no block device"));
     EXPECT_FALSE(says("port 5432 is taken"));
     EXPECT_TRUE(says("squatter"));
+    EXPECT_TRUE(says("a reboot has been pending")) << "a result that the check did not have";
     EXPECT_TRUE(says("pg3 cannot reach pg1"));
 }
 

@@ -222,6 +222,8 @@ TEST(MonitoringPackages, a_missing_package_is_refused_with_the_remedy)
 {
     Simulation hosts = monitoredHosts();
     hosts.facts["lb1"].candidates = {{"prometheus-node-exporter", "1.9"}, {"prometheus", "2.53"}};
+    EXPECT_EQ(refusalsOf(hosts), "") << "a list is missing";
+    hosts.facts["lb1"].hasAllPackageLists = true;
     EXPECT_THAT(refusalsOf(hosts), HasSubstr("on lb1: package prometheus-alertmanager is not available: refresh"));
     hosts.project.packages.folder = "/srv/debs";
     EXPECT_THAT(refusalsOf(hosts), HasSubstr("package prometheus is not available: add the package and its "

@@ -68,7 +68,7 @@ QString addedBeside(const QByteArray &text, const QString &path = "/etc/yum.repo
 {
     HostFacts facts = bareHost(plainProject().hosts.front(), Release::Rocky9);
     facts.files.insert(path, textFile(text));
-    const std::vector<ManagedFile> files = yumSource(*platformFor(plainProject(), facts.os), facts);
+    const std::vector<ManagedFile> files = yumSource(plainProject(), *platformFor(plainProject(), facts.os), facts);
     if (files.empty())
         return "none";
     static const QRegularExpression id("\\n\\[howdah-([^]]+)\\]");
@@ -76,6 +76,23 @@ QString addedBeside(const QByteArray &text, const QString &path = "/etc/yum.repo
     for (auto each = id.globalMatch(QString::fromUtf8(files.front().content.reveal())); each.hasNext();)
         ids << each.next().captured(1);
     return ids.join(' ');
+}
+
+TEST(HostLeavings, ALoadBalancerGetsOnlyTheRepositoriesThatItNeeds)
+{
+    Project project = plainProject();
+    HostFacts facts = bareHost(project.hosts.back(), Release::Rocky9);
+    const auto source = [&] {
+        const std::vector<ManagedFile> files = yumSource(project, *platformFor(project, facts.os), facts);
+        return files.empty() ? QByteArray() : files.front().content.reveal();
+    };
+    EXPECT_EQ(source(), "");
+    project.pooler.enabled = true;
+    const QByteArray pooled = source();
+    EXPECT_TRUE(pooled.contains("[howdah-pgdg-common]") && !pooled.contains("extras"));
+    project.pooler.enabled = false;
+    facts.files.insert("/etc/yum.repos.d/howdah-pgdg.repo", textFile(pooled));
+    EXPECT_EQ(source(), pooled) << "the installed packages still need their updates";
 }
 
 TEST(HostLeavings, RepositoriesThatAHostHasAreNotAddedOnceMore)

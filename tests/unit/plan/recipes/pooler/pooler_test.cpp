@@ -130,15 +130,33 @@ TEST(Pooler, sizes_need_a_reload_and_ports_a_rolling_restart)
 TEST(Pooler, an_old_version_is_refused_before_anything_changes)
 {
     Simulation hosts(pooledProject(), Release::Debian12);
-    EXPECT_THAT(refusalsOf(hosts), HasSubstr("PgBouncer 1.21 or later, but lb1 can only install 1.18"));
+    EXPECT_THAT(refusalsOf(hosts), HasSubstr("PgBouncer 1.18 on lb1"));
     hosts.facts["lb1"].installed["pgbouncer"] = "1.20.1-1";
     hosts.facts["lb2"].candidates["pgbouncer"] = "1.21.0-1";
-    EXPECT_THAT(refusalsOf(hosts), HasSubstr("but lb1 has 1.20.1"));
+    EXPECT_THAT(refusalsOf(hosts), HasSubstr("1.20.1 on lb1"));
     EXPECT_THAT(refusalsOf(hosts), Not(HasSubstr("lb2")));
+    hosts.facts["lb1"].installed["pgbouncer"] = "1.21.0-1";
     hosts.project.packages.folder = "/srv/debs";
     hosts.inputs.packages = {{"pgbouncer_1.19.0-1_amd64.deb", {}, {}}};
-    EXPECT_THAT(refusalsOf(hosts), HasSubstr("lb2 can only install 1.19.0"));
+    EXPECT_THAT(refusalsOf(hosts), HasSubstr("1.19.0 on lb2"));
     EXPECT_EQ(refusalsOf(Simulation(pooledProject(), Release::Rocky9)), "");
+}
+
+TEST(Pooler, only_a_running_process_keeps_ignore_startup_parameters)
+{
+    Simulation hosts = pooledCluster();
+    const QByteArray earlier = "\nignore_startup_parameters = extra_float_digits\n";
+    const QByteArray current = "\ntrack_extra_parameters = IntervalStyle, extra_float_digits\n";
+    const QString config = "/etc/pgbouncer_prod/primary.ini";
+    QByteArray text = contentIn(hosts.facts["lb1"], config);
+    ASSERT_TRUE(text.contains(current) && !text.contains(earlier));
+    hosts.facts["lb1"].files[config].content = Secret(text.replace(current, earlier));
+    EXPECT_TRUE(hosts.plan().isEmpty());
+    for (const PoolerInstance &instance : poolerInstances(hosts.project))
+        hosts.facts["lb1"].units[instance.unit].active = "inactive";
+    std::erase_if(hosts.facts["lb1"].listeners, [](const Listener &one) { return one.process == u"pgbouncer"; });
+    hosts.run();
+    EXPECT_TRUE(contentIn(hosts.facts["lb1"], config).contains(current));
 }
 
 TEST(Pooler, ports_of_other_services_are_refused)

@@ -76,7 +76,18 @@ TEST_F(RestoreTarget, AChosenBackupMustExistAndBeIntact)
     EXPECT_EQ(start({TargetKind::Backup, "20261122-020000F"}), "20261122-020000F");
     EXPECT_THAT(start({TargetKind::Backup, "20261121-020000F"}), HasSubstr("are 20261122-100000F, 20261122-020000F"));
     status_.backups.back().failed = true;
-    EXPECT_THAT(start({TargetKind::Backup, "20261122-100000F"}), HasSubstr("has no intact backup"));
+    EXPECT_THAT(start({TargetKind::Backup, "20261122-100000F"}), HasSubstr("--allow-bad-pages"));
+}
+
+TEST_F(RestoreTarget, ABackupWithBadPagesIsTheLastResortAndOnlyOnRequest)
+{
+    status_.backups.back().failed = true;
+    order.allowBadPages = true;
+    EXPECT_EQ(start({TargetKind::Latest, {}}), "20261122-020000F");
+    status_.backups.front().failed = true;
+    EXPECT_EQ(start({TargetKind::Latest, {}}), "20261122-100000F");
+    order.allowBadPages = false;
+    EXPECT_EQ(assessTarget(project, status_, facts, order, now).refused.value_or(Error()).code, "backup-damaged");
 }
 
 TEST_F(RestoreTarget, DeletedBackupsReplaceTheClusterOnlyWithANewPath)
