@@ -63,7 +63,9 @@ def serve_files(remote: socket.socket, scratch: str) -> None:
     ours, theirs = socket.socketpair()
     with remote, ours:
         with theirs:
-            daemon = subprocess.Popen(["rsync", "--daemon", "--config=" + scratch + "/rsyncd.conf"], stdin=theirs.fileno(), stdout=theirs.fileno())
+            # Without --server, rsync 3.5.1 ignores a Unix socket on stdin and listens on its own port.
+            daemon = subprocess.Popen(["rsync", "--server", "--daemon", "--config=" + scratch + "/rsyncd.conf", "."],
+                                      stdin=theirs.fileno(), stdout=theirs.fileno())
         relay(ours, remote)
     daemon.wait()
 
