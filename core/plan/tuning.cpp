@@ -103,7 +103,6 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
     const qint64 workMem = std::max(memory / 4 / maxConnections / perGather, 4 * megabyte);
     // A load that fills less than this within checkpoint_timeout has its checkpoints by time alone.
     const qint64 walSize = atMost(size.disk / 8, std::clamp(memory / 8, 2 * gigabyte, 32 * gigabyte));
-    const int locksFactor = build.version >= 19 ? 2 : 1; // the same number of locks needs twice the value
 
     QMap<QString, QString> parameters = {
         {QStringLiteral("max_connections"), QString::number(maxConnections)},
@@ -124,7 +123,7 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
         {QStringLiteral("random_page_cost"), QStringLiteral("1.1")},
         {QStringLiteral("effective_io_concurrency"), QStringLiteral("200")},
         {QStringLiteral("default_statistics_target"), QStringLiteral("100")},
-        {QStringLiteral("max_locks_per_transaction"), QString::number((timescale ? 256 : 128) * locksFactor)},
+        {QStringLiteral("max_locks_per_transaction"), QString::number(timescale ? 256 : 128)},
         {QStringLiteral("autovacuum_max_workers"), QString::number(std::clamp(cores, 3, 10))},
         {QStringLiteral("autovacuum_naptime"), QStringLiteral("10s")},
         {QStringLiteral("password_encryption"), QStringLiteral("scram-sha-256")},
@@ -144,8 +143,6 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
         parameters.insert(QStringLiteral("timescaledb.max_background_workers"), QString::number(timescaleWorkers));
         parameters.insert(QStringLiteral("timescaledb.telemetry_level"), QStringLiteral("off"));
     }
-    if (build.version >= 19) // log_autovacuum_min_duration no longer covers ANALYZE
-        parameters.insert(QStringLiteral("log_autoanalyze_min_duration"), QStringLiteral("1min"));
     addCron(postgres, parameters);
     if (isScaled)
         addScaledParameters(size, build, parameters);

@@ -21253,15 +21253,11 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Write string constants that contain escapes as E&apos;…&apos;, and reset the parameter.</source>
-        <translation>Schreiben Sie Zeichenketten mit Escape-Sequenzen als E'…', und setzen Sie den Parameter zurück.</translation>
+        <translation>Schreiben Sie Zeichenketten mit Escape-Sequenzen als E&apos;…&apos;, und setzen Sie den Parameter zurück.</translation>
     </message>
     <message>
         <source>in PostgreSQL {to}, max_locks_per_transaction = {object} allows about half as many locks</source>
         <translation>in PostgreSQL {to} erlaubt max_locks_per_transaction = {object} etwa halb so viele Sperren</translation>
-    </message>
-    <message>
-        <source>Deploy and restart after the upgrade. If the project sets the parameter, raise it to {detail} first.</source>
-        <translation>Führen Sie nach dem Upgrade eine Bereitstellung und einen Neustart aus. Falls das Projekt den Parameter setzt, erhöhen Sie ihn zuerst auf {detail}.</translation>
     </message>
     <message>
         <source>in PostgreSQL {to}, postgres_fdw passes READ ONLY on to the remote server (database {database}, for example server {object})</source>
@@ -21278,6 +21274,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Update Patroni to a release that lists PostgreSQL {to} in its release notes.</source>
         <translation>Aktualisieren Sie Patroni auf eine Version, deren Release Notes PostgreSQL {to} nennen.</translation>
+    </message>
+    <message>
+        <source>If transactions lock thousands of tables or partitions, set it to {detail} in postgres.parameters, deploy and restart first.</source>
+        <translation>Falls Transaktionen Tausende Tabellen oder Partitionen sperren, setzen Sie den Wert in postgres.parameters auf {detail}, und führen Sie zuerst eine Bereitstellung und einen Neustart aus.</translation>
     </message>
 </context>
 <context>

@@ -244,9 +244,8 @@ constexpr FindingWords findingWords[] = {
     {"lock-capacity", false,
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "in PostgreSQL {to}, max_locks_per_transaction = {object} allows about half as many locks"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Workflow",
-         "Deploy and restart after the upgrade. If the project sets the parameter, raise it to {detail} first.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow", "If transactions lock thousands of tables or partitions, set it to {detail} "
+                                           "in postgres.parameters, deploy and restart first.")},
     {"foreign-read-only", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "in PostgreSQL {to}, postgres_fdw passes READ ONLY on to the remote server "
                                            "(database {database}, for example server {object})"),
