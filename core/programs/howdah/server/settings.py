@@ -32,15 +32,18 @@ def private_server_settings(scratch: str, version: int) -> Dict[str, str]:
     return settings
 
 
+def count_relations(directory: str, first_file: int = 0) -> int:
+    databases = [path for pattern in ("/base/[0-9]*", "/pg_tblspc/*/PG_*/[0-9]*") for path in glob.glob(glob.escape(directory) + pattern)]
+    return sum(name.isdigit() and int(name) >= first_file for database in databases for name in os.listdir(database))
+
+
 def lock_settings(directory: str, control_data: str) -> Dict[str, str]:
     """Lets pg_dump lock every table at once. The files include indexes, which leaves a margin for partitioned tables.
 
     PostgreSQL 19 needs twice the value for the same number of locks.
     """
     locks, connections = (int(re.findall(name + r" setting: +(\d+)", control_data)[0]) for name in ("max_locks_per_xact", "max_connections"))
-    databases = [path for pattern in ("/base/[0-9]*", "/pg_tblspc/*/PG_*/[0-9]*") for path in glob.glob(glob.escape(directory) + pattern)]
-    relations = sum(name.isdigit() for database in databases for name in os.listdir(database))
-    return {"max_locks_per_transaction": str(locks + 2 * relations // connections)}
+    return {"max_locks_per_transaction": str(locks + 2 * count_relations(directory) // connections)}
 
 
 def session_options(version: int, is_superuser: bool = True, **more: str) -> str:

@@ -9,7 +9,7 @@ from typing import Dict, List
 from howdah.process import Stop, output_of, run
 from howdah.server.layout import refuse_shared_parts
 from howdah.server.member import MEMBER, program
-from howdah.server.settings import lock_settings, private_server_settings, session_options
+from howdah.server.settings import count_relations, lock_settings, private_server_settings, session_options
 from howdah.upgrade.common import add_finding, has_finding, old_control_data, old_program, query_rows
 from howdah.upgrade.copy import copy_configuration, copy_last_wal, copy_old_data, create_new_directories, old_copy, sync_copy, unshare_files
 from howdah.upgrade.order import UPGRADE
@@ -85,6 +85,18 @@ def check_with_pg_upgrade(scratch: str) -> None:
         add_finding("pg-upgrade", "", pg_upgrade_failure(result))
 
 
+def restore_lock_settings() -> Dict[str, str]:
+    """pg_upgrade creates 1000 objects in a transaction, for which PostgreSQL 19 needs its default lock table.
+
+    The value is raised only if necessary, because replicas start with it and then need a restart.
+    """
+    control = old_control_data(old_copy())
+    connections, needed = int(control["max_connections setting"]), min(128 * 100, 4 * count_relations(old_copy(), first_file=16384))
+    if UPGRADE.new_version < 19 or int(control["max_locks_per_xact setting"]) * connections >= needed:
+        return {}
+    return {"max_locks_per_transaction": str(needed // connections + 1)}
+
+
 def upgrade_copy_of(source: str, scratch: str, user_files: List[str], first_wal: str = "") -> None:
     """Upgrades a copy of the stopped data directory into the cluster that create_new_cluster() has made."""
     copy_old_data(source, hard_links=UPGRADE.hard_links)
@@ -93,7 +105,7 @@ def upgrade_copy_of(source: str, scratch: str, user_files: List[str], first_wal:
     copy_last_wal(source, first_wal)
     locks = lock_settings(old_copy(), output_of(run([old_program("pg_controldata"), old_copy()])))
     copy_configuration(old_copy(), dict(isolated_settings(scratch), **locks))
-    copy_configuration(MEMBER.copy, isolated_settings(scratch))
+    copy_configuration(MEMBER.copy, dict(isolated_settings(scratch), **restore_lock_settings()))
     print("running pg_upgrade --link")
     result = call_pg_upgrade(scratch, old_copy(), "--link", "--no-sync", "--jobs=%d" % UPGRADE.jobs)
     if result.returncode != 0:
