@@ -68,8 +68,13 @@ void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
                     .arg(first)
                     .arg(member->name)
                     .arg(own),
-                PlanText::tr("use the same OS release on all members, or set packages.source to pgdg and set "
-                             "postgres.version")));
+                context.initialized
+                    ? PlanText::tr(
+                        "set postgres.version to the cluster's version, and choose a package source that has it "
+                        "for every member, such as pgdg; or deploy a new cluster and move the databases with howdahctl "
+                        "migrate")
+                    : PlanText::tr("use the same OS release on all members, or set packages.source to pgdg and set "
+                                   "postgres.version")));
     }
 }
 

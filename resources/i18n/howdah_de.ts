@@ -13272,6 +13272,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Allow the plugins of logical slots</source>
         <translation>Plugins der logischen Slots erlauben</translation>
     </message>
+    <message>
+        <source>set postgres.version to the cluster&apos;s version, and choose a package source that has it for every member, such as pgdg; or deploy a new cluster and move the databases with howdahctl migrate</source>
+        <translation>setzen Sie postgres.version auf die Version des Clusters und wählen Sie eine Paketquelle, die sie für jedes Mitglied hat, etwa pgdg; oder stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>

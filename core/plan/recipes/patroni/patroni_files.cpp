@@ -288,7 +288,7 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
         parameters.insert(QStringLiteral("archive_timeout"), QStringLiteral("60s"));
     if (!project.postgres.tempParent.isEmpty() && !parameters.contains(QStringLiteral("temp_tablespaces")))
         parameters.insert(QStringLiteral("temp_tablespaces"), QLatin1String(tempTablespace));
-    if (const QString plugins = wantedOutputPlugins(context); !plugins.isEmpty())
+    if (const QString plugins = wantedOutputPlugins(project, context.facts); !plugins.isEmpty())
         parameters.insert(outputPluginsParameter, plugins);
     // Causes and logs are read from the journal.
     if (anyMemberCollectsLogs(context) && !parameters.contains(QStringLiteral("logging_collector")))
@@ -312,13 +312,12 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
     return parameters;
 }
 
-Map dynamicConfig(const PlanContext &context)
+static Map dynamicConfigWith(const PlanContext &context, const QMap<QString, QString> &wanted)
 {
     const Project &project = context.project;
     const PatroniSettings &patroni = project.patroni;
 
     Map parameters;
-    const QMap<QString, QString> wanted = wantedParameters(context);
     for (auto it = wanted.begin(); it != wanted.end(); ++it)
         parameters.emplace_back(it.key(), it.value());
     List hba;
@@ -355,6 +354,21 @@ Map dynamicConfig(const PlanContext &context)
     return config;
 }
 
+Map dynamicConfig(const PlanContext &context)
+{
+    return dynamicConfigWith(context, wantedParameters(context));
+}
+
+/// Without the plugins of slots that are not in the project, so that creating such a slot does not change Patroni's file.
+static QMap<QString, QString> bootstrapParameters(const PlanContext &context)
+{
+    QMap<QString, QString> parameters = wantedParameters(context);
+    parameters.remove(outputPluginsParameter);
+    if (const QString plugins = wantedOutputPlugins(context.project, {}); !plugins.isEmpty())
+        parameters.insert(outputPluginsParameter, plugins);
+    return parameters;
+}
+
 // Needs no first start of its own: without the archive's WAL, which a backup lacks, Patroni's crash recovery ends before it writes. What a copy of the
 // leader left that was cut off goes with it. A Patroni that is stopped tells the shell alone, and then removes the directory: nobody may write there any more.
 QString restoreReplicaCommand(const QString &cluster, const QString &data)
@@ -375,7 +389,7 @@ Map patroniConfig(const PlanContext &context, const Host &host)
     const QString address = inUrl(host.memberAddress());
     const bool backups = project.backup.type != RepositoryType::None;
 
-    Map bootstrapDcs = dynamicConfig(context);
+    Map bootstrapDcs = dynamicConfigWith(context, bootstrapParameters(context));
     for (auto &[key, value] : bootstrapDcs) {
         if (key == QLatin1String("loop_wait"))
             value = std::min(bootstrapLoopWait, project.patroni.loopWait);

@@ -16,9 +16,9 @@ namespace howdah {
 
 namespace {
 
-QString storedOutputPlugins(const PlanContext &context)
+QString storedOutputPlugins(const ClusterFacts &hosts)
 {
-    for (const HostFacts &facts : context.facts) {
+    for (const HostFacts &facts : hosts) {
         if (facts.patroniConfig)
             return parametersIn(*facts.patroniConfig).value(outputPluginsParameter);
     }
@@ -36,16 +36,16 @@ QString pluginListText(QStringList names)
 
 } // namespace
 
-QString wantedOutputPlugins(const PlanContext &context)
+QString wantedOutputPlugins(const Project &project, const ClusterFacts &hosts)
 {
-    const PostgresSettings &postgres = context.project.postgres;
+    const PostgresSettings &postgres = project.postgres;
     if (postgres.parameters.contains(outputPluginsParameter))
         return postgres.parameters.value(outputPluginsParameter);
     QStringList used;
-    QStringList allowed = outputPluginsIn(storedOutputPlugins(context));
+    QStringList allowed = outputPluginsIn(storedOutputPlugins(hosts));
     for (const LogicalSlot &slot : postgres.logicalSlots)
         used << slot.plugin;
-    for (const HostFacts &facts : context.facts) {
+    for (const HostFacts &facts : hosts) {
         for (const Requirement &plugin : slotPluginsOn(facts))
             used << plugin.name;
         if (facts.settings) // the DBA may have used ALTER SYSTEM
@@ -53,7 +53,7 @@ QString wantedOutputPlugins(const PlanContext &context)
     }
     const QStringList byDefault{QStringLiteral("pgoutput"), QStringLiteral("test_decoding")};
     if (std::ranges::all_of(used, [&](const QString &name) { return byDefault.contains(name); }))
-        return storedOutputPlugins(context);
+        return storedOutputPlugins(hosts);
     allowed = (allowed.isEmpty() ? byDefault : allowed) + used;
     allowed.removeDuplicates();
     return pluginListText(allowed);
@@ -70,7 +70,7 @@ bool dropsOutputPlugins(const PlanContext &context, const Host &member)
 
 void setOutputPluginsOn(const PlanContext &context, const Host &member, StepBuilder &step)
 {
-    const QString wanted = wantedOutputPlugins(context);
+    const QString wanted = wantedOutputPlugins(context.project, context.facts);
     QStringList literals;
     for (const QString &name : outputPluginsIn(wanted))
         literals << sqlLiteral(name);
@@ -87,8 +87,8 @@ void setOutputPluginsOn(const PlanContext &context, const Host &member, StepBuil
 
 void storeOutputPlugins(const PlanContext &context, StepBuilder &step)
 {
-    const QString wanted = wantedOutputPlugins(context);
-    if (wanted.isEmpty() || wanted == storedOutputPlugins(context))
+    const QString wanted = wantedOutputPlugins(context.project, context.facts);
+    if (wanted.isEmpty() || wanted == storedOutputPlugins(context.facts))
         return;
     const YamlNode::Map parameters{{QStringLiteral("parameters"), YamlNode::Map{{outputPluginsParameter, wanted}}}};
     step.add(Act::always(PlanText::tr("Set output_plugin_libraries to %1 in the DCS").arg(wanted),

@@ -7,7 +7,7 @@ namespace howdah {
 
 /// output_plugin_libraries: the project's value, or else the cluster's with the plugins of all declared and existing slots. Empty if it is
 /// not set and the default allows them all.
-[[nodiscard]] QString wantedOutputPlugins(const PlanContext &context);
+[[nodiscard]] QString wantedOutputPlugins(const Project &project, const ClusterFacts &hosts);
 
 /// Whether the member's Patroni can drop that parameter even if the server knows it.
 [[nodiscard]] bool dropsOutputPlugins(const PlanContext &context, const Host &member);

@@ -225,6 +225,13 @@ std::vector<Scene> monitorDialogScenes()
                    made->choose(ui::RestoreDialog::Choice::Cluster);
                    return made;
                }),
+        dialog(
+            "restore-bad-pages",
+            [](LiveSample &sample) {
+                sample.giveRoom();
+                sample.corruptBackups();
+            },
+            [](ui::Workspace &workspace) { return new ui::RestoreDialog(workspace); }),
         dialog("restore-copy", withSpace,
                [](ui::Workspace &workspace) {
                    auto *made = new ui::RestoreDialog(workspace);

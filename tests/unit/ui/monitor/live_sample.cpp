@@ -2,6 +2,8 @@
 
 #include "core/cluster/status/cluster_status.h"
 
+#include <QJsonDocument>
+
 namespace howdah::test {
 
 namespace {
@@ -106,6 +108,15 @@ LiveSample::LiveSample(Project what) : project(std::move(what)), when(QDateTime:
 QJsonObject &LiveSample::member(const QString &name)
 {
     return members_[name];
+}
+
+void LiveSample::corruptBackups()
+{
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        std::optional<QJsonArray> &info = host(member->name).backupInfo;
+        QByteArray text = QJsonDocument(info.value_or(QJsonArray())).toJson();
+        info = QJsonDocument::fromJson(text.replace(R"("label")", R"("error": true, "label")")).array();
+    }
 }
 
 void LiveSample::giveRoom()

@@ -26,6 +26,8 @@ public:
     void loseVote(const QString &host);               ///< its etcd does not answer
     void schedule(const QString &to);
     void giveRoom(); ///< for another copy of the data, on every member
+    /// Gives every backup page checksum errors.
+    void corruptBackups();
 
     /// One sample of every host; of those that are lost two: they answered, once.
     [[nodiscard]] std::vector<HostSample> samples() const;

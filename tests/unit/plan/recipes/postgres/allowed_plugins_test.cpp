@@ -39,6 +39,13 @@ TEST_F(AllowedPlugins, AreNotSetIfTheDefaultSuffices)
     EXPECT_EQ(wanted(), "");
 }
 
+TEST_F(AllowedPlugins, OfAnExistingSlotChangeOnlyTheDcs)
+{
+    const Plan plan = hosts_.plan();
+    ASSERT_EQ(plan.steps.size(), 1U);
+    EXPECT_EQ(plan.steps.front().id, "pg1/settings");
+}
+
 TEST_F(AllowedPlugins, AreStoredBeforeTheFirstMemberIsUpdated)
 {
     for (const char *member : {"pg1", "pg2", "pg3"}) {

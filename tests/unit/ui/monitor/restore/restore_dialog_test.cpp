@@ -127,6 +127,19 @@ TEST_F(RestoreDialogs, InPlaceIsOfferedIfACopyDoesNotFit)
     EXPECT_TRUE(dialog_->findChild<QLineEdit *>("confirm")->isVisible());
 }
 
+TEST_F(RestoreDialogs, CorruptPagesAreOfferedOnlyIfABackupHasThem)
+{
+    auto *allow = dialog_->findChild<QCheckBox *>("allowBadPages");
+    EXPECT_FALSE(allow->isVisible());
+    sample_.corruptBackups();
+    workspace_->monitor.replay(sample_.project, sample_.samples());
+    dialog_->replan();
+    EXPECT_FALSE(canBegin());
+    ASSERT_TRUE(allow->isVisible());
+    allow->click();
+    EXPECT_TRUE(canBegin());
+}
+
 TEST_F(RestoreDialogs, AMomentWithoutABackupIsRefused)
 {
     auto *moment = dialog_->findChild<ui::MomentField *>();
