@@ -13276,6 +13276,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>set postgres.version to the cluster&apos;s version, and choose a package source that has it for every member, such as pgdg; or deploy a new cluster and move the databases with howdahctl migrate</source>
         <translation>setzen Sie postgres.version auf die Version des Clusters und wählen Sie eine Paketquelle, die sie für jedes Mitglied hat, etwa pgdg; oder stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um</translation>
     </message>
+    <message>
+        <source>Wait until Patroni has read its configuration</source>
+        <translation>Warten, bis Patroni seine Konfiguration gelesen hat</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>

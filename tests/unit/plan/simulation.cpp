@@ -222,6 +222,8 @@ void Simulation::runScript(const Step &step, const Command &command)
         reloadFirewalld(host, args.first());
     } else if (shown.contains(QLatin1String("RequiresMountsFor"))) {
         EXPECT_TRUE(host.control.contains(args.first())) << "there are no links to read yet";
+    } else if (shown.endsWith(QLatin1String("grep -m 1 Reloading"))) {
+        EXPECT_TRUE(host.patroni) << "there is no Patroni to reload";
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
     } else if (!usesRepository(step, command, args) && !preparesHost(host, shown, args)

@@ -5,11 +5,11 @@
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/patroni/await_reload.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
 #include "core/plan/recipes/patroni/removed_member.h"
-#include "core/plan/recipes/patroni/shown_certificate.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/tls_files.h"
@@ -366,6 +366,8 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
         refuseOldBackups(context, step);
     const OnChange takeOver = howToApply(context, facts, settings);
     const bool starts = step.add(Service{context.paths.patroniUnit(), takeOver, unitChanges, true, 60s});
+    if (takeOver == OnChange::Reload && saysRunning(facts))
+        awaitPatroniReload(context, step);
     awaitShownCertificate(context, host, settings, step);
     settings.settle(step);
     // Who is to make the cluster may run, and never come to lead it.

@@ -315,6 +315,15 @@ TEST(Alerts, ABackupOfDamagedPagesIsNoBackup)
     EXPECT_TRUE(cluster.alert(Kind::BackupDamaged));
 
     change([](QJsonObject &stanza) {
+        QJsonObject intact = stanza["backup"][0].toObject();
+        intact["error"] = false;
+        stanza["backup"] = QJsonArray{intact, stanza["backup"][0].toObject(), intact};
+    });
+    EXPECT_FALSE(cluster.alert(Kind::BackupDamaged));
+    cluster.project.backup.options["expire-auto"] = "n";
+    EXPECT_TRUE(cluster.alert(Kind::BackupDamaged)) << "it blocks the expire command";
+
+    change([](QJsonObject &stanza) {
         stanza["backup"] = QJsonArray();
         stanza["status"] = QJsonObject{{"code", 99}, {"message", "other"}};
     });

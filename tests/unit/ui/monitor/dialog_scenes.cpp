@@ -231,7 +231,11 @@ std::vector<Scene> monitorDialogScenes()
                 sample.giveRoom();
                 sample.corruptBackups();
             },
-            [](ui::Workspace &workspace) { return new ui::RestoreDialog(workspace); }),
+            [](ui::Workspace &workspace) {
+                auto *made = new ui::RestoreDialog(workspace);
+                made->replan();
+                return made;
+            }),
         dialog("restore-copy", withSpace,
                [](ui::Workspace &workspace) {
                    auto *made = new ui::RestoreDialog(workspace);

@@ -1,4 +1,4 @@
-#include "core/plan/recipes/patroni/shown_certificate.h"
+#include "core/plan/recipes/patroni/await_reload.h"
 
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/tls_files.h"
@@ -29,6 +29,17 @@ bool getsCertificate(const PlanContext &context, const Host &host)
 }
 
 } // namespace
+
+void awaitPatroniReload(const PlanContext &context, StepBuilder &step)
+{
+    const PatroniSettings &patroni = context.project.patroni;
+    const int seconds = patroni.loopWait + patroni.retryTimeout;
+    const QString unit = context.paths.patroniUnit();
+    step.follow(PlanText::tr("Wait until Patroni has read its configuration"),
+                Command::script(hostScript("await_reload.sh"), {unit, QString::number(seconds)})
+                    .within(std::chrono::seconds(seconds + 30))
+                    .shownAs(QStringLiteral("journalctl -f -u %1 | grep -m 1 Reloading").arg(unit)));
+}
 
 void awaitShownCertificate(const PlanContext &context, const Host &host, const UnreadSettings &settings,
                            StepBuilder &step)
