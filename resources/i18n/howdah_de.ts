@@ -13280,6 +13280,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Wait until Patroni has read its configuration</source>
         <translation>Warten, bis Patroni seine Konfiguration gelesen hat</translation>
     </message>
+    <message>
+        <source>adds %1 with %2, whose lower() and upper() can differ from %3 for newly assigned Unicode characters</source>
+        <translation>fügt %1 mit %2 hinzu, deren lower() und upper() bei neu vergebenen Unicode-Zeichen von %3 abweichen können</translation>
+    </message>
+    <message>
+        <source>after the last host is replaced, run pg_amcheck --all --heapallindexed, and rebuild each index that it reports</source>
+        <translation>führen Sie nach dem Ersetzen des letzten Hosts pg_amcheck --all --heapallindexed aus, und erstellen Sie jeden gemeldeten Index neu</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>

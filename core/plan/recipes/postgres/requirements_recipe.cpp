@@ -20,6 +20,18 @@ bool hasUnreadDatabases(const PlanContext &context)
     return member && !member->complete && !member->skipped;
 }
 
+/// C.UTF-8 sorts alike in both, but lower() and upper() follow the C library's version of Unicode.
+std::vector<Note> characterNotes(const HostFacts &member, const HostFacts &leader)
+{
+    if (member.libc.isEmpty() || leader.libc.isEmpty() || member.libc == leader.libc)
+        return {};
+    return {{PlanText::tr(
+                 "adds %1 with %2, whose lower() and upper() can differ from %3 for newly assigned Unicode characters")
+                 .arg(member.host, member.libc, leader.libc),
+             PlanText::tr("after the last host is replaced, run pg_amcheck --all --heapallindexed, and rebuild each "
+                          "index that it reports")}};
+}
+
 } // namespace
 
 std::vector<Requirement> requirementsOn(const PlanContext &context, const Host &host)
@@ -58,6 +70,7 @@ void planRequirements(const PlanContext &context, PlanBuilder &plan)
         step.add(Act::always(
             PlanText::tr("Verify that %1 can run the databases of %2").arg(host->name, context.leader->name),
             {verifyRequirements(requirements, context.platformOf(*host).binDir)}));
+        step.note(characterNotes(facts, context.factsOf(*context.leader)));
         plan.add(std::move(step));
     }
 }

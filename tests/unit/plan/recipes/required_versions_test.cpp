@@ -5,6 +5,7 @@
 #include "core/project/cluster_paths.h"
 #include "core/project/suggested_settings.h"
 #include "tests/support/local_script.h"
+#include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
@@ -109,7 +110,11 @@ TEST(RequiredVersions, ChecksumsCanBeTurnedOffInPostgreSQL18)
 TEST(NewRelease, IsRefusedIfAnyDatabaseSortsWithTheCLibrary)
 {
     Simulation hosts = joinedByNewRelease();
+    hosts.facts["pg1"].member = MemberFacts{{{"collation", "C.UTF-8", {}, "database shop", "yes"}}, true};
     EXPECT_EQ(codesOf(hosts), "");
+    EXPECT_THAT(notesOf(hosts.plan()),
+                testing::Contains(testing::Field(
+                    &Note::hint, testing::Truly([](const QString &hint) { return hint.contains("pg_amcheck"); }))));
     hosts.facts["pg1"].member = MemberFacts{{{"collation", "sv_SE.utf8", {}, "database shop", "glibc 2.36"}}, true};
     ASSERT_EQ(codesOf(hosts), "version-mismatch");
     EXPECT_THAT(hosts.plan().blocked.front().hint.toStdString(), HasSubstr("howdahctl migrate"));
