@@ -165,6 +165,7 @@ TEST(HostScripts, tools_are_called_from_one_place)
     QMap<QString, QString> files = scriptsAndTemplates();
     files.removeIf([](const auto &file) { return file.key().startsWith("core/programs/howdah/"); });
     EXPECT_EQ(matching(files, R"((?<!\w)psql"?\)?,? +"?-)"), "core/tools/scripts/psql.sh\n"
+                                                             "templates/copy-leader\n"
                                                              "templates/give-back\n"
                                                              "templates/leads-here\n");
     EXPECT_EQ(matching(files, R"((?<![\w^])pgbackrest"?,? +"?(-|\$))"),
