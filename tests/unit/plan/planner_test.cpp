@@ -34,7 +34,8 @@ TEST(Planner, one_changed_setting_touches_what_it_must)
     }
     EXPECT_EQ(summariesOf(plan, "pg1/patroni"),
               "Mark the configuration of patroni_prod.service as not yet loaded; Change /etc/patroni_prod.yml; "
-              "patroni_prod.service: reload; Mark the configuration of patroni_prod.service as loaded");
+              "patroni_prod.service: reload; Wait until Patroni has read its configuration; Mark the configuration of "
+              "patroni_prod.service as loaded");
 }
 
 TEST(Planner, each_of_several_disks_has_its_line_in_fstab)
@@ -303,6 +304,7 @@ TEST(Planner, what_a_service_has_yet_to_read_it_is_told_by_the_next_run)
     EXPECT_EQ(commandsOf("lb1/haproxy"), "systemctl reload haproxy.service\nrm -f /run/howdah/unread/haproxy.service");
     EXPECT_EQ(commandsOf("pg2/patroni"),
               "systemctl reload patroni_prod.service\n"
+              "journalctl -f -u patroni_prod.service | grep -m 1 Reloading\n"
               "systemctl reload patroni_prod.service, until the REST API presents the installed certificate\n"
               "rm -f /run/howdah/unread/patroni_prod.service");
     EXPECT_EQ(commandsOf("pg3/etcd"), "systemctl restart etcd.service\nrm -f /run/howdah/unread/etcd.service");
