@@ -2,7 +2,7 @@
 
 namespace howdah {
 
-Error refusal(const char *code, QString what, QString hint, QString evidence)
+Error refusal(const char *code, QString what, Advice hint, QString evidence)
 {
     return {ErrorKind::Blocked, std::move(what), std::move(hint), std::move(evidence), QLatin1String(code)};
 }

@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/base/advice.h"
+
 #include <QString>
 
 namespace howdah {
@@ -39,7 +41,7 @@ struct ErrorCode {
 struct Error {
     ErrorKind kind = ErrorKind::Usage;
     QString what;     ///< what was tried, on which object, and the cause as far as it is known; one sentence
-    QString hint;     ///< what to do next; may be empty
+    Advice hint;      ///< what to do next; may be empty
     QString evidence; ///< the decisive line(s) of the host's own output, redacted; may be empty
     QString code{};   ///< the cause, from resources/help/error-codes.md; empty if only the kind is known
 
@@ -47,7 +49,7 @@ struct Error {
 };
 
 /// An error of the kind Blocked.
-[[nodiscard]] Error refusal(const char *code, QString what, QString hint = {}, QString evidence = {});
+[[nodiscard]] Error refusal(const char *code, QString what, Advice hint = {}, QString evidence = {});
 
 /// The error's code, or the name of its kind if it has none.
 [[nodiscard]] QString codeOf(const Error &error);

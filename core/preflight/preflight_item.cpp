@@ -18,17 +18,17 @@ void PreflightItems::ok(const QString &host, const char *check, const QString &t
     items_.push_back({host, {}, QLatin1String(check), Verdict::Ok, text, {}});
 }
 
-void PreflightItems::warning(const QString &host, const char *check, const QString &text, const QString &hint)
+void PreflightItems::warning(const QString &host, const char *check, const QString &text, const Advice &hint)
 {
     items_.push_back({host, {}, QLatin1String(check), Verdict::Warning, text, hint});
 }
 
-void PreflightItems::problem(const QString &host, const char *check, const QString &text, const QString &hint)
+void PreflightItems::problem(const QString &host, const char *check, const QString &text, const Advice &hint)
 {
     items_.push_back({host, {}, QLatin1String(check), Verdict::Problem, text, hint});
 }
 
-void PreflightItems::notChecked(const QString &host, const char *check, const QString &text, const QString &hint)
+void PreflightItems::notChecked(const QString &host, const char *check, const QString &text, const Advice &hint)
 {
     items_.push_back({host, {}, QLatin1String(check), Verdict::NotChecked, text, hint});
 }

@@ -1,6 +1,6 @@
 #pragma once
 
-#include <QString>
+#include "core/base/advice.h"
 
 #include <vector>
 
@@ -20,7 +20,7 @@ struct PreflightItem {
     QString check; ///< stable name: "login", "os", "clock", "ports", "reach", "bucket", …
     Verdict verdict = Verdict::Ok;
     QString text; ///< what is so
-    QString hint; ///< what to do; empty where nothing is to be done
+    Advice hint;  ///< what to do; empty where nothing is to be done
     bool operator==(const PreflightItem &) const = default;
 };
 
@@ -31,9 +31,9 @@ struct PreflightItem {
 class PreflightItems {
 public:
     void ok(const QString &host, const char *check, const QString &text);
-    void warning(const QString &host, const char *check, const QString &text, const QString &hint);
-    void problem(const QString &host, const char *check, const QString &text, const QString &hint);
-    void notChecked(const QString &host, const char *check, const QString &text, const QString &hint = {});
+    void warning(const QString &host, const char *check, const QString &text, const Advice &hint);
+    void problem(const QString &host, const char *check, const QString &text, const Advice &hint);
+    void notChecked(const QString &host, const char *check, const QString &text, const Advice &hint = {});
     void add(PreflightItem item) { items_.push_back(std::move(item)); }
     void add(const std::vector<PreflightItem> &items) { items_.insert(items_.end(), items.begin(), items.end()); }
 

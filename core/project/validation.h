@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/project/project.h"
 
 #include <vector>
@@ -14,7 +15,7 @@ struct Finding {
     QString rule;  ///< stable name, for accepting a warning by name: "etcd-voters"
     QString field; ///< path in the project file: "hosts[2].address", "haproxy.stats.bind"
     QString text;  ///< what is wrong
-    QString hint;  ///< what to do
+    Advice hint;   ///< what to do
     bool operator==(const Finding &) const = default;
 };
 

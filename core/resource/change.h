@@ -28,7 +28,7 @@ struct FileDiff {
 /// What somebody did not ask for and should know before agreeing, in words that follow "this change …".
 struct Note {
     QString what; ///< "takes the tag nofailover away from pg3"
-    QString hint; ///< what to do if that is not meant
+    Advice hint;  ///< what to do if that is not meant
     bool operator==(const Note &) const = default;
 };
 

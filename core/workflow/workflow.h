@@ -27,7 +27,7 @@ struct Prepared : Snapshot {
 struct Outcome {
     /// Absent: success. Blocked: refused, and nothing was changed. NotConverged: the steps ran, but the result could not be confirmed.
     std::optional<Error> error{};
-    QString summary{};     ///< one line: "backed up: 20261123-101500F"
+    Advice summary{};      ///< one line: "backed up: 20261123-101500F"
     QStringList details{}; ///< further lines
 
     std::optional<DrillRecord> drill{}; ///< for the event history

@@ -119,7 +119,7 @@ struct Alert {
     QString host;            ///< whom it is about; "" = the cluster
     QString what;            ///< one sentence with the figures
     QString cause;           ///< as far as it is known; may be empty
-    QString next;            ///< what to do
+    Advice next;             ///< what to do
     QDateTime since;         ///< UTC
     bool orEarlier = false;  ///< it was so already when the cluster was looked at first
     bool isExpected = false; ///< an operation of Howdah can cause it, so `next` suggests no repair

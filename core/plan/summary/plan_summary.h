@@ -17,7 +17,7 @@ struct DiskToFormat {
 
 struct PlanWarning {
     QString text;
-    QString hint;
+    Advice hint;
 };
 
 /// Something that the cluster has now, and has less of after the deployment.

@@ -9,7 +9,7 @@ namespace howdah {
 /// Why a command failed, as far as its output tells.
 struct Diagnosis {
     QString cause;        ///< half a sentence, without a full stop; empty when nothing known was found
-    QString hint;         ///< what to do next; may be empty
+    Advice hint;          ///< what to do next; may be empty
     QStringList evidence; ///< the decisive line(s), as they stand in the output
     QString code{};       ///< see Error::code
     bool operator==(const Diagnosis &) const = default;

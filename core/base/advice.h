@@ -1,0 +1,40 @@
+#pragma once
+
+#include <QString>
+
+#include <concepts>
+#include <initializer_list>
+#include <utility>
+#include <vector>
+
+namespace howdah {
+
+enum class TaskId : int; // core/base/task_table.h
+
+/// A task that a text proposes.
+struct NextTask {
+    TaskId id{};
+    QString subject; ///< a host, a slot or a secret; may be empty
+    QString command; ///< the `howdahctl` command line, exactly as it appears in the text
+    bool operator==(const NextTask &) const = default;
+};
+
+/// A text that says what to do next, with the tasks that it names. A terminal prints the text. The desktop app replaces each
+/// command with the task's title, and offers a button. The operations of QString drop the tasks, so combine texts with advise().
+class Advice : public QString {
+public:
+    Advice() = default;
+    template <typename Text>
+        requires(std::convertible_to<Text, QString> && !std::same_as<std::remove_cvref_t<Text>, Advice>)
+    Advice(Text &&text) // NOLINT(google-explicit-constructor,bugprone-forwarding-reference-overload): any text is advice
+        : QString(std::forward<Text>(text))
+    {
+    }
+
+    std::vector<NextTask> tasks;
+};
+
+/// Replaces %1, %2, … in `format` with `parts` in one pass, and collects their tasks.
+[[nodiscard]] Advice advise(const QString &format, std::initializer_list<Advice> parts);
+
+} // namespace howdah
