@@ -205,7 +205,7 @@ private:
 
     void record(Outcome &outcome, const QString &title, const QDateTime &began) const
     {
-        outcome.event = askedHere(began, title, outcome.error ? outcome.error->what : outcome.summary);
+        outcome.event = askedHere(began, title, outcome.error ? outcome.error->what : QString(outcome.summary));
         outcome.event->isRestore = info_.isRestore;
         outcome.event->drill = outcome.drill;
         if (const Result<> written = ClusterJournal::of(session_.project().id).append(*outcome.event); !written)

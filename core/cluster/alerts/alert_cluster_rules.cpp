@@ -86,8 +86,9 @@ Alert nobodyReached(const AlertInput &input)
                      ? AlertText::tr("Could not read the status of any host: %1").arg(first.what)
                      : AlertText::tr("This computer cannot reach any host: %1").arg(first.what),
                  {},
-                 first.hint.isEmpty() ? AlertText::tr("Check this computer’s network, the jump host and the SSH agent.")
-                                      : first.hint);
+                 first.hint.isEmpty()
+                     ? Advice(AlertText::tr("Check this computer’s network, the jump host and the SSH agent."))
+                     : first.hint);
 }
 
 std::optional<Alert> notDeployed(const AlertInput &input)

@@ -42,13 +42,14 @@ void addUnreached(const AlertInput &input, std::vector<Alert> &found)
         const QString missed = isSilent ? missedByClients(input, it.key()) : QString();
         QStringList causes{missed, it->evidence};
         causes.removeAll({});
-        found.push_back(alertOn(
-            it.key(), AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
-            isSilent ? AlertText::tr("%1 is unreachable: %2").arg(it.key(), it->what)
-                     : AlertText::tr("Could not read the status of %1: %2").arg(it.key(), it->what),
-            causes.join(QStringLiteral("; ")),
-            it->hint.isEmpty() ? AlertText::tr("Check that the host is powered on and connected to the network.")
-                               : it->hint));
+        found.push_back(
+            alertOn(it.key(), AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
+                    isSilent ? AlertText::tr("%1 is unreachable: %2").arg(it.key(), it->what)
+                             : AlertText::tr("Could not read the status of %1: %2").arg(it.key(), it->what),
+                    causes.join(QStringLiteral("; ")),
+                    it->hint.isEmpty()
+                        ? Advice(AlertText::tr("Check that the host is powered on and connected to the network."))
+                        : it->hint));
     }
 }
 

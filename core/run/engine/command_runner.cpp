@@ -24,7 +24,7 @@ Result<> regain(Transport &transport, const CommandRun &run, const std::stop_tok
                     .arg(run.options.reconnectLimit.count())
                     .arg(connected.error().what),
                 connected.error().hint.isEmpty()
-                    ? RunText::tr("When the host is reachable, try again. Completed steps are kept.")
+                    ? Advice(RunText::tr("When the host is reachable, try again. Completed steps are kept."))
                     : connected.error().hint,
                 connected.error().evidence);
 }

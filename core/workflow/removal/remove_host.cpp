@@ -56,9 +56,10 @@ Result<> checkRemainingProject(const Project &after, const Host &host)
         const bool lacksEtcd = finding.rule == QLatin1String("etcd-voters") && host.has(Role::Etcd);
         return fail(removalRefused(
             WorkflowText::tr("cannot remove %1, because the project would be invalid: %2").arg(host.name, finding.text),
-            lacksEtcd ? WorkflowText::tr("Move its etcd role to another host (--etcd-to HOST), or keep it as an etcd "
-                                         "member only (--keep-etcd).")
-                      : finding.hint));
+            lacksEtcd
+                ? Advice(WorkflowText::tr("Move its etcd role to another host (--etcd-to HOST), or keep it as an etcd "
+                                          "member only (--keep-etcd)."))
+                : finding.hint));
     }
     return {};
 }

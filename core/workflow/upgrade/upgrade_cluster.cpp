@@ -83,7 +83,7 @@ std::optional<Error> refusedVersion(const Snapshot &snapshot, int from, int to)
         if (!platform)
             return refusal("package-missing", member + QStringLiteral(": ") + platform.error().what,
                            snapshot.project.packages.source == PackageSource::Distribution
-                               ? WorkflowText::tr("Set packages.source to pgdg and deploy, then upgrade.")
+                               ? Advice(WorkflowText::tr("Set packages.source to pgdg and deploy, then upgrade."))
                                : platform.error().hint);
     }
     return std::nullopt;

@@ -45,7 +45,7 @@ QString AlertModel::asText() const
     QStringList parts;
     for (const MonitorFinding &finding : findings_) {
         QStringList lines{QStringLiteral("%1: %2").arg(word(finding.state), finding.text)};
-        for (const QString &line : {sinceText(finding.alert), finding.alert.cause, finding.alert.next})
+        for (const QString &line : {sinceText(finding.alert), finding.alert.cause, QString(finding.alert.next)})
             if (!line.isEmpty())
                 lines << QStringLiteral("  ") + line;
         parts << lines.join(QLatin1Char('\n'));

@@ -113,7 +113,7 @@ void OperationRun::report(const RunEnd &end)
     if (end.event)
         workspace_.monitor.log().addRecorded(*end.event);
     else
-        workspace_.monitor.log().add(askedHere(began(), title(), end.error ? end.error->what : end.summary));
+        workspace_.monitor.log().add(askedHere(began(), title(), end.error ? end.error->what : QString(end.summary)));
 }
 
 void OperationRun::confirmFromMonitor()

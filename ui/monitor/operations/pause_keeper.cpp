@@ -77,7 +77,7 @@ void PauseKeeper::resumeNow()
         const RunEnd end = run->end().value_or(RunEnd());
         if (end.hasSucceeded())
             forget();
-        Q_EMIT resumed(end.error ? end.error->what : end.summary);
+        Q_EMIT resumed(end.error ? end.error->what : QString(end.summary));
     });
 }
 

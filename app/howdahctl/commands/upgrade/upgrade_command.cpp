@@ -137,7 +137,7 @@ private:
     /// `isResult`: of the whole call, so it belongs on stdout.
     int show(const Outcome &outcome, bool isResult)
     {
-        summary_ = outcome.error ? outcome.error->what : outcome.summary;
+        summary_ = outcome.error ? outcome.error->what : QString(outcome.summary);
         const int code = outcome.error ? report(*outcome.error) : Success;
         const QStringList lines = outcome.error ? outcome.details : QStringList{outcome.summary} + outcome.details;
         for (const QString &line : lines)
