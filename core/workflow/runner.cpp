@@ -200,6 +200,8 @@ private:
         outcome.summary = redactor.redact(outcome.summary);
         for (QString &line : outcome.details)
             line = redactor.redact(line);
+        for (Snippet &snippet : outcome.snippets)
+            snippet = {redactor.redact(snippet.title), redactor.redact(snippet.code), snippet.language};
         return outcome;
     }
 

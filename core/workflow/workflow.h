@@ -5,6 +5,7 @@
 #include "core/plan/planner.h"
 #include "core/workflow/alerting/planned_silence.h"
 #include "core/workflow/cluster_session.h"
+#include "core/workflow/snippet.h"
 
 namespace howdah {
 
@@ -31,6 +32,7 @@ struct Outcome {
     QStringList details{}; ///< further lines
 
     std::optional<DrillRecord> drill{}; ///< for the event history
+    std::vector<Snippet> snippets{};    ///< `details` has the line() of each
 
     // Filled in by the runner.
     std::optional<RunReport> run{};      ///< absent if no step ran
@@ -40,6 +42,11 @@ struct Outcome {
     std::chrono::milliseconds took{0};
 
     [[nodiscard]] double seconds() const { return std::chrono::duration<double>(took).count(); }
+    void add(const Snippet &snippet)
+    {
+        details << snippet.line();
+        snippets.push_back(snippet);
+    }
 };
 
 struct WorkflowInfo {

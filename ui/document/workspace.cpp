@@ -9,6 +9,7 @@
 #include <QDateTime>
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -129,6 +130,12 @@ void Workspace::setSeenFault(std::optional<SeenFault> fault)
     Q_EMIT seenFaultChanged();
 }
 
+void Workspace::setUnfinishedDeployment(bool unfinished)
+{
+    if (std::exchange(unfinished_, unfinished) != unfinished)
+        Q_EMIT seenFaultChanged();
+}
+
 void Workspace::reset(const Project &project, const QString &path, bool modified)
 {
     knowledge.clear();
@@ -142,6 +149,7 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     changedHosts_ = {};
     deployed_ = {};
     served_ = false;
+    unfinished_ = false;
     seenFault_.reset();
     document.reset(project, path, modified);
     const auto isSuggested = [](const Host &host) { return host.address.isEmpty(); };

@@ -85,6 +85,9 @@ public:
     /// At Monitor's last look, unless a deployment has ended since.
     [[nodiscard]] const std::optional<SeenFault> &seenFault() const { return seenFault_; }
     void setSeenFault(std::optional<SeenFault> fault);
+    /// Has a deployment begun and not finished? It may have been started by another window or computer.
+    [[nodiscard]] bool hasUnfinishedDeployment() const { return unfinished_; }
+    void setUnfinishedDeployment(bool unfinished);
     [[nodiscard]] const BucketTest &bucketTest() const { return bucketTest_; }
     void setBucketTest(BucketTest test) { bucketTest_ = std::move(test); }
     /// In read-only mode, nothing that writes starts automatically.
@@ -94,7 +97,7 @@ public:
     [[nodiscard]] bool isBusy() const;
 
 Q_SIGNALS:
-    void seenFaultChanged();
+    void seenFaultChanged(); ///< or hasUnfinishedDeployment()
     void saveRequested();
     void wasReset(); ///< it holds another project
 
@@ -105,6 +108,7 @@ private:
     QDateTime changedHosts_;
     QDateTime deployed_;
     bool served_ = false;
+    bool unfinished_ = false;
     bool readOnly_ = false;
 };
 
