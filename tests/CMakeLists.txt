@@ -64,10 +64,10 @@ if(HOWDAH_BUILD_DESKTOP)
         support/source_path.cpp)
     target_link_libraries(howdah_ui_test_main PUBLIC howdah_ui_document howdah_plan_fixtures Qt6::Test GTest::gtest GTest::gmock PRIVATE howdah_options)
     foreach(folder IN ITEMS theme widgets document wizard wizard_hosts wizard_disks wizard_postgres wizard_backups wizard_network
-            wizard_alerting wizard_review wizard_users run start monitor window)
+            wizard_alerting wizard_review pages run start monitor window)
         file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/unit/ui/${folder}/*.cpp")
         set(labels ui)
-        if(folder MATCHES "^(document|run|start|monitor|wizard_disks|wizard_backups|wizard_alerting|wizard_users)$") # the others start no thread but through `document`
+        if(folder MATCHES "^(document|run|start|monitor|wizard_disks|wizard_backups|wizard_alerting|pages)$") # the others start no thread but through `document`
             list(APPEND labels threads)
         endif()
         if(sources)
@@ -75,6 +75,7 @@ if(HOWDAH_BUILD_DESKTOP)
         endif()
     endforeach()
     target_sources(ui_monitor PRIVATE unit/ui/wizard_review/compared.cpp)
+    target_sources(ui_pages PRIVATE unit/ui/wizard_review/compared.cpp)
     set_source_files_properties(unit/ui/wizard_review/compared.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_sources(ui_window PRIVATE unit/ui/monitor/live_sample.cpp)
 

@@ -11,7 +11,7 @@ namespace {
 constexpr std::pair<const char *, ui::Step> steps[] = {
     {"hosts", ui::Step::Hosts},     {"disks", ui::Step::Disks},     {"postgresql", ui::Step::Postgres},
     {"backups", ui::Step::Backups}, {"network", ui::Step::Network}, {"alerting", ui::Step::Alerting},
-    {"review", ui::Step::Review},   {"deploy", ui::Step::Deploy},   {"users", ui::Step::Users},
+    {"review", ui::Step::Review},   {"deploy", ui::Step::Deploy},   {"users", ui::Step::Databases},
 };
 
 } // namespace

@@ -6,6 +6,7 @@
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "tests/unit/ui/monitor/scenes.h"
+#include "tests/unit/ui/pages/scenes.h"
 #include "tests/unit/ui/run/run_sample.h"
 #include "tests/unit/ui/run/scenes.h"
 #include "tests/unit/ui/start/scenes.h"
@@ -17,7 +18,6 @@
 #include "tests/unit/ui/wizard_network/scenes.h"
 #include "tests/unit/ui/wizard_postgres/scenes.h"
 #include "tests/unit/ui/wizard_review/scenes.h"
-#include "tests/unit/ui/wizard_users/scenes.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/theme/appearance.h"
 #include "ui/window/main_window.h"
@@ -150,7 +150,7 @@ constexpr Part parts[] = {
     besideRail("backups", test::backupsScenes),
     besideRail("network", test::networkScenes),
     besideRail("alerting", test::alertingScenes),
-    besideRail("users", test::usersScenes),
+    withoutRail("pages", test::pagesScenes),
     besideRail("review", test::reviewScenes),
     besideRail("deploy", test::deployScenes),
     withoutRail("monitor", test::monitorScenes),

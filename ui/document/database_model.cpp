@@ -1,10 +1,12 @@
 #include "ui/document/database_model.h"
 
+#include "core/project/access/users.h"
 #include "ui/document/field_bindings.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
 
 #include <algorithm>
+#include <utility>
 
 namespace howdah::ui {
 
@@ -27,7 +29,7 @@ DatabaseModel::DatabaseModel(ProjectDocument &document, QObject *parent)
 
 int DatabaseModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(shown_.size());
+    return parent.isValid() ? 0 : static_cast<int>(shown_.size() + others_.size());
 }
 
 int DatabaseModel::columnCount(const QModelIndex &parent) const
@@ -39,7 +41,11 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+    if (!isInProject(index.row()))
+        return otherData(index, role);
     const Database &database = shown_[static_cast<std::size_t>(index.row())];
+    if (index.column() == Status)
+        return role == Qt::DisplayRole ? statusText(database) : QVariant();
     const Finding *finding = findingAt(index);
     switch (role) {
     case Qt::DisplayRole:
@@ -63,6 +69,25 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
     }
     default: return {};
     }
+}
+
+QVariant DatabaseModel::otherData(const QModelIndex &index, int role) const
+{
+    const Database &database = others_[static_cast<std::size_t>(index.row()) - shown_.size()];
+    if (role == MutedRole)
+        return true;
+    const QStringList cells{database.name, database.owner, QStringLiteral("–"), tr("not in the project")};
+    return role == Qt::DisplayRole ? cells.value(index.column()) : QVariant();
+}
+
+QString DatabaseModel::statusText(const Database &database) const
+{
+    if (!owners_)
+        return {};
+    const QString owner = owners_->value(database.name);
+    return owner.isEmpty()              ? tr("not in the cluster")
+           : owner == ownerOf(database) ? tr("exists")
+                                        : tr("belongs to %1").arg(owner);
 }
 
 bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int role)
@@ -98,20 +123,35 @@ QVariant DatabaseModel::headerData(int section, Qt::Orientation orientation, int
     case Name: return tr("Database");
     case Owner: return tr("Owner");
     case Extensions: return tr("Extensions");
+    case Status: return tr("Status");
     default: return {};
     }
 }
 
 Qt::ItemFlags DatabaseModel::flags(const QModelIndex &index) const
 {
-    return index.isValid() ? QAbstractTableModel::flags(index) | Qt::ItemIsEditable | Qt::ItemNeverHasChildren
-                           : Qt::NoItemFlags;
+    if (!index.isValid())
+        return Qt::NoItemFlags;
+    const Qt::ItemFlags fixed = QAbstractTableModel::flags(index) | Qt::ItemNeverHasChildren;
+    if (!isInProject(index.row()) || index.column() == Status)
+        return fixed;
+    // A deployment neither renames a database nor changes its owner.
+    const Database &database = shown_[static_cast<std::size_t>(index.row())];
+    const bool exists = owners_ && owners_->value(database.name) == ownerOf(database);
+    return exists && index.column() != Extensions ? fixed : fixed | Qt::ItemIsEditable;
+}
+
+void DatabaseModel::setCluster(const std::optional<QMap<QString, QString>> &owners)
+{
+    if (std::exchange(owners_, owners) != owners)
+        follow();
 }
 
 int DatabaseModel::add()
 {
     const auto taken = [this](const QString &name) {
-        return std::any_of(shown_.begin(), shown_.end(), [&](const Database &one) { return one.name == name; });
+        return std::ranges::count(shown_, name, &Database::name) + std::ranges::count(others_, name, &Database::name)
+               > 0;
     };
     QString name = QStringLiteral("app");
     for (int i = 2; taken(name); ++i)
@@ -124,12 +164,12 @@ int DatabaseModel::add()
             database.extensions.removeAll(QStringLiteral("pg_cron")); // works in one alone
         databases.push_back(database);
     });
-    return rowCount() - 1;
+    return static_cast<int>(shown_.size()) - 1;
 }
 
 void DatabaseModel::remove(int row)
 {
-    if (row < 0 || row >= rowCount())
+    if (!isInProject(row))
         return;
     document_.edit(tr("Remove a database"), {}, [&](Project &project) {
         for (DatabaseUser &user : project.postgres.users)
@@ -141,12 +181,25 @@ void DatabaseModel::remove(int row)
 void DatabaseModel::follow()
 {
     const std::vector<Database> &wanted = document_.project().postgres.databases;
-    const int before = rowCount();
+    const int before = static_cast<int>(shown_.size());
     const int after = static_cast<int>(wanted.size());
     findings_.clear();
     for (const Finding &finding : document_.openFindings()) {
         if (finding.field.startsWith(QLatin1String("postgres.databases")))
             findings_.push_back(finding);
+    }
+    std::vector<Database> others;
+    const QMap<QString, QString> owners = owners_.value_or(QMap<QString, QString>());
+    for (const auto &[name, owner] : owners.asKeyValueRange()) {
+        if (name != u"postgres" && std::ranges::count(wanted, name, &Database::name) == 0)
+            others.push_back({name, owner, {}});
+    }
+    if (others != others_) {
+        beginResetModel();
+        shown_ = wanted;
+        others_ = others;
+        endResetModel();
+        return;
     }
     // Told as what it is wherever that can be seen: an open editor of another row stays.
     const auto first = std::mismatch(shown_.begin(), shown_.end(), wanted.begin(), wanted.end()).first;

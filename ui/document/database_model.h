@@ -6,12 +6,12 @@
 
 namespace howdah::ui {
 
-/// The project's databases, a row each. Edits go to the document; each cell shows what is wrong with it.
+/// The project's databases, a row each, and then those that only the cluster has. Edits go to the document; each cell shows what is wrong with it.
 class DatabaseModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Name, Owner, Extensions, ColumnCount };
+    enum Column { Name, Owner, Extensions, Status, ColumnCount };
 
     explicit DatabaseModel(ProjectDocument &document, QObject *parent = nullptr);
 
@@ -25,13 +25,20 @@ public:
     /// A further database with a name that is not taken; its row.
     int add();
     void remove(int row);
+    /// The owners of the cluster's databases, by name; absent = unknown.
+    void setCluster(const std::optional<QMap<QString, QString>> &owners);
+    [[nodiscard]] bool isInProject(int row) const { return row >= 0 && row < std::ssize(shown_); }
 
 private:
     void follow();
+    [[nodiscard]] QVariant otherData(const QModelIndex &index, int role) const;
+    [[nodiscard]] QString statusText(const Database &database) const;
     [[nodiscard]] const Finding *findingAt(const QModelIndex &index) const;
 
     ProjectDocument &document_;
     std::vector<Database> shown_;
+    std::optional<QMap<QString, QString>> owners_;
+    std::vector<Database> others_;  ///< not in the project
     std::vector<Finding> findings_; ///< of postgres.databases alone
 };
 

@@ -18,9 +18,12 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
       model_(new DatabaseModel(document, this)),
       table_(new QTableView),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Add database"))),
-      remove_(new QPushButton(icon(QStringLiteral("list-remove")), tr("&Remove")))
+      remove_(new QPushButton(icon(QStringLiteral("list-remove")), tr("&Remove"))),
+      adopt_(new QPushButton(tr("Add to the project")))
 {
     table_->setModel(model_);
+    table_->hideColumn(DatabaseModel::Status);
+    adopt_->setObjectName(QStringLiteral("adoptDatabase"));
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Databases"));
     table_->setSelectionBehavior(QAbstractItemView::SelectRows);
@@ -42,6 +45,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     auto *buttons = new QHBoxLayout;
     buttons->addWidget(add_);
     buttons->addWidget(remove_);
+    buttons->addWidget(adopt_);
     buttons->addStretch(1);
     remove_->setToolTip(tr("Removes the database from the project. Howdah never drops a database."));
     layout->addWidget(table_);
@@ -54,9 +58,19 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
         table_->setFocus();
         table_->edit(added);
     });
-    connect(table_, &QTableView::clicked, table_, qOverload<const QModelIndex &>(&QTableView::edit));
+    connect(table_, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        if (index.flags().testFlag(Qt::ItemIsEditable))
+            table_->edit(index);
+    });
+    connect(adopt_, &QPushButton::clicked, this, [this] {
+        Q_EMIT adoptionRequested(table_->currentIndex().siblingAtColumn(DatabaseModel::Name).data().toString());
+    });
     connect(remove_, &QPushButton::clicked, this, [this] { model_->remove(table_->currentIndex().row()); });
-    const auto current = [this] { remove_->setEnabled(table_->currentIndex().isValid()); };
+    const auto current = [this] {
+        remove_->setEnabled(model_->isInProject(table_->currentIndex().row()));
+        adopt_->setEnabled(table_->currentIndex().isValid() && !remove_->isEnabled());
+        adopt_->setVisible(model_->rowCount() > 0 && !model_->isInProject(model_->rowCount() - 1));
+    };
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, current);
     for (const auto changed : {&QAbstractItemModel::rowsInserted, &QAbstractItemModel::rowsRemoved}) {
         connect(model_, changed, this, [this, current] {
@@ -70,6 +84,12 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     });
     current();
     fit();
+}
+
+void DatabasesField::setCluster(const std::optional<QMap<QString, QString>> &owners)
+{
+    model_->setCluster(owners);
+    table_->setColumnHidden(DatabaseModel::Status, !owners);
 }
 
 void DatabasesField::fit()

@@ -18,6 +18,12 @@ class DatabasesField final : public QWidget {
 public:
     explicit DatabasesField(ProjectDocument &document, QWidget *parent = nullptr);
 
+    /// Also lists what the cluster has: the owners of its databases, by name. Absent = unknown.
+    void setCluster(const std::optional<QMap<QString, QString>> &owners);
+
+Q_SIGNALS:
+    void adoptionRequested(const QString &database);
+
 private:
     void fit();
 
@@ -25,6 +31,7 @@ private:
     QTableView *table_;
     QPushButton *add_;
     QPushButton *remove_;
+    QPushButton *adopt_;
 };
 
 } // namespace howdah::ui

@@ -65,7 +65,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
             Q_EMIT parametersRequested();
     });
     parameters->setToolTip(tr("Show and change the parameters of PostgreSQL"));
-    users = make(QStringLiteral("users"), tr("Users"), [this] { Q_EMIT usersRequested(); });
+    users = make(QStringLiteral("users"), tr("Databases and users"), [this] { Q_EMIT usersRequested(); });
     users->setToolTip(tr("Show and change databases, users and their access"));
     operations = make(QStringLiteral("view-list-details"), tr("Operations"), [this] { Q_EMIT operationsRequested(); });
     operations->setToolTip(tr("Show running and past operations"));
@@ -158,7 +158,7 @@ QList<QAction *> MonitorActions::fill(QToolBar *bar)
         return bar->addWidget(label);
     };
     QAction *cluster = group(mutedLabel(tr("Cluster")));
-    bar->addActions({switchover, cancelSwitchover, failover, pause, parameters, users, addReplica});
+    bar->addActions({switchover, cancelSwitchover, failover, pause, addReplica});
     bar->addSeparator();
     memberTitle_ = mutedLabel(tr("Member"));
     group(memberTitle_);

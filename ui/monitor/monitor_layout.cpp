@@ -190,6 +190,10 @@ void MonitorPage::arrange()
 /// The panel leaves most of the page to the topology. Its logs take the whole page if they would have fewer than twelve lines otherwise.
 void MonitorPage::placeOperations()
 {
+    if (const QWidget *borrower = operations_->parentWidget(); borrower != this) {
+        operations_->setMaximumHeight(borrower->height() * (operations_->showsLogs() ? 3 : 2) / 5);
+        return;
+    }
     const int room = std::max(0, height() - bar_->sizeHint().height() - banner_->sizeHint().height());
     const bool showsLogs = operations_->showsLogs();
     const bool takesAll = showsLogs && room < roomForEvents;
@@ -198,6 +202,17 @@ void MonitorPage::placeOperations()
                          operations_->isHidden() ? QSizePolicy::Preferred : QSizePolicy::Ignored);
     operations_->setMaximumHeight(takesAll ? QWIDGETSIZE_MAX : room * (showsLogs ? 3 : 2) / 5);
     body()->setStretchFactor(operations_, showsLogs ? 2 : 0);
+}
+
+void MonitorPage::lendOperations(QBoxLayout *layout)
+{
+    QBoxLayout *place = layout != nullptr ? layout : body();
+    if (place->indexOf(operations_) >= 0)
+        return;
+    const bool isOpen = !operations_->isHidden();
+    place->addWidget(operations_);
+    operations_->setVisible(isOpen);
+    arrange();
 }
 
 /// A splitter does not reassign the space of a widget whose maximum size has changed.

@@ -59,7 +59,8 @@ void MonitorPage::connectParts()
     connect(banner_, &MonitorBanner::actionRequested, this, &MonitorPage::goOut);
     connect(operations_, &OperationsPanel::shapeChanged, this, &MonitorPage::arrange);
     const auto showRun = [this](Run *run) {
-        Q_EMIT tabRequested();
+        if (operations_->parentWidget() == this)
+            Q_EMIT tabRequested();
         operations_->open(run);
     };
     connect(&workspace_.operations, &Operations::showRequested, this, showRun);

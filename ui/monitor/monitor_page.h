@@ -7,6 +7,7 @@
 
 #include <QTimer>
 
+class QBoxLayout;
 class QLabel;
 class QSplitter;
 class QStackedWidget;
@@ -43,6 +44,8 @@ public:
     [[nodiscard]] const ClusterPicture &picture() const { return picture_; }
     [[nodiscard]] const QString &selected() const { return selected_; }
     [[nodiscard]] OperationsPanel &operations() { return *operations_; }
+    /// Moves the Operations panel to another page's layout, so that a run appears where it was started. Null takes it back.
+    void lendOperations(QBoxLayout *layout);
     void select(const QString &host);
     void showTab(MonitorTabs::Tab tab);
     void showLogs(const QString &host);  ///< on the Logs tab; "" = of all hosts

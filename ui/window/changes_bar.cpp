@@ -10,10 +10,19 @@
 namespace howdah::ui {
 
 ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
-    : QWidget(parent), workspace_(workspace), card_(new InlineQuestion(Tone::Accent))
+    : QWidget(parent),
+      workspace_(workspace),
+      card_(new InlineQuestion(Tone::Accent)),
+      apply_(card_->addButton(tr("Apply changes…"))),
+      review_(card_->addButton(tr("Review changes")))
 {
     card_->setButtonsInRow();
-    connect(card_->addButton(tr("Review changes")), &QPushButton::clicked, this, &ChangesBar::reviewRequested);
+    apply_->setObjectName(QStringLiteral("apply"));
+    apply_->setProperty("tone", QStringLiteral("primary"));
+    review_->setObjectName(QStringLiteral("review"));
+    setInPlace(false);
+    connect(apply_, &QPushButton::clicked, this, &ChangesBar::applyRequested);
+    connect(review_, &QPushButton::clicked, this, &ChangesBar::reviewRequested);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card_);
@@ -65,6 +74,12 @@ void ChangesBar::setWanted(bool isWanted)
 {
     isWanted_ = isWanted;
     refresh();
+}
+
+void ChangesBar::setInPlace(bool isInPlace)
+{
+    apply_->setVisible(isInPlace);
+    review_->setVisible(!isInPlace);
 }
 
 void ChangesBar::refresh()

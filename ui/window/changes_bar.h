@@ -6,6 +6,8 @@
 #include <QDeadlineTimer>
 #include <QWidget>
 
+class QPushButton;
+
 namespace howdah::ui {
 
 class InlineQuestion;
@@ -21,9 +23,12 @@ public:
     void setRecord(Result<ClusterRecord> record);
     /// False on the pages that show the changes themselves.
     void setWanted(bool isWanted);
+    /// Whether its button applies the changes in place, instead of opening Review.
+    void setInPlace(bool isInPlace);
 
 Q_SIGNALS:
     void reviewRequested();
+    void applyRequested();
 
 private:
     void followMonitor();
@@ -31,6 +36,8 @@ private:
 
     Workspace &workspace_;
     InlineQuestion *card_;
+    QPushButton *apply_;
+    QPushButton *review_;
     std::optional<Result<ClusterRecord>> record_; ///< absent until it has been read
     std::optional<QJsonObject> config_;           ///< of Patroni, as last seen
     QDeadlineTimer retry_{QDeadlineTimer::Forever};

@@ -127,12 +127,17 @@ void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
     QAction *backups = add(menu, "backup", tr("&Backups"), QKeySequence(Qt::CTRL | Qt::Key_3));
     connect(backups, &QAction::triggered, this, &MainMenu::backupsChosen);
     ofProject_ << clusters << setUp << monitor << backups;
+    for (const auto &[page, key] : {std::pair(Step::Databases, Qt::Key_4), std::pair(Step::Parameters, Qt::Key_5)}) {
+        QAction *action = add(menu, qPrintable(iconName(page)), title(page), QKeySequence(Qt::CTRL | key));
+        connect(action, &QAction::triggered, this, [this, chosen = page] { Q_EMIT stepChosen(chosen); });
+        ofProject_ << action;
+    }
     menu.addSeparator();
     menu.addActions({withKeywords(actions.charts, tr("graphs, metrics, history, performance")),
                      withKeywords(actions.allLogs, tr("journal, errors, messages, slow statements")),
                      withKeywords(actions.operations, tr("runs, progress, history, run log"))});
     QMenu *steps = menu.addMenu(tr("Set up s&tep"));
-    for (const Step step : allSteps) {
+    for (const Step step : wizardSteps) {
         QAction *action = steps->addAction(icon(iconName(step)), title(step));
         if (step == Step::Review)
             withKeywords(action, tr("plan, apply or deploy changes"));

@@ -14,6 +14,7 @@
 #include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/leave_flow.h"
+#include "ui/window/flows/restart_flow.h"
 #include "ui/window/flows/site_flow.h"
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/locator.h"
@@ -34,6 +35,7 @@
 #include <QSettings>
 #include <QStackedWidget>
 #include <QStatusBar>
+#include <QTabWidget>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -71,6 +73,8 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     modeBar_->addMode(tr("Set up"), icon(QStringLiteral("tools-wizard")));
     modeBar_->addMode(tr("Monitor"), icon(QStringLiteral("speedometer")));
     modeBar_->addMode(tr("Backups"), icon(QStringLiteral("backup")));
+    for (const Step page : {Step::Databases, Step::Parameters})
+        modeBar_->addMode(title(page), icon(iconName(page)));
     connect(modeBar_, &ModeBar::modeChosen, this, &MainWindow::showMode);
     connect(modeBar_, &ModeBar::readOnlyChosen, this, [this](bool readOnly) {
         read_only::keep(workspace_->document.project().id, readOnly);
@@ -82,7 +86,10 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
     layout->addWidget(notices_);
-    layout->addWidget(stack_, 1);
+    pages_ = new QVBoxLayout;
+    pages_->addWidget(stack_, 1);
+    layout->addLayout(pages_, 1);
+    layout->addWidget(changes_); // below, so that it does not move the field that has just been changed
     setCentralWidget(central);
     auto *vault = new VaultCard(workspace_->vault);
     notices_->addCard(vault);
@@ -91,13 +98,14 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
             vault->setFocus();
     });
     notices_->addCard(questions_);
-    notices_->addCard(changes_);
+    markPane(changes_);
     markPane(modeBar_);
     markPane(notices_);
 
     connectMenu();
     makeStart();
     makeSetup();
+    makeClusterPages();
     connectRuns();
     connectWork();
     if (!restoreGeometry(QSettings().value(QLatin1String(geometryKey)).toByteArray()))
@@ -112,6 +120,7 @@ MainWindow::~MainWindow()
     workspace_->interaction->close();
     // The parts read from the workspace until their end, so that goes after them.
     delete takeCentralWidget();
+    delete restart_;
     delete kit_;
     delete sites_;
     delete flow_;
@@ -151,7 +160,6 @@ void MainWindow::importProject()
 
 void MainWindow::goTo(Step step)
 {
-    modeBar_->setMode(setUpMode);
     setup_->goTo(step);
 }
 
@@ -175,6 +183,10 @@ void MainWindow::showMode(int mode)
         monitor_->start();
         backups_->refresh();
         stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
+    } else if (mode != setUpMode) {
+        if (workspace_->hasServed())
+            monitor_->start();
+        stack_->setCurrentWidget(mode == databasesMode ? databases_ : setup_->page(Step::Parameters));
     } else {
         if (!workspace_->hasServed()) // a running cluster stays monitored
             monitor_->stop();
@@ -199,6 +211,8 @@ void MainWindow::placeNotices()
     const bool hostsPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Hosts;
     questions_->setOn(hasProject() && !hostsPage);
     const bool showsChanges = stack_->currentWidget() == setup_ && setup_->step() >= Step::Review;
+    monitor_->lendOperations(showsClusterPage() ? pages_ : nullptr);
+    changes_->setInPlace(showsClusterPage());
     changes_->setWanted(!showsChanges && stack_->currentWidget() != start_);
 }
 

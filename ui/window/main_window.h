@@ -6,6 +6,8 @@
 #include <QMainWindow>
 
 class QStackedWidget;
+class QTabWidget;
+class QVBoxLayout;
 
 namespace howdah::ui {
 
@@ -25,6 +27,7 @@ class ProjectFiles;
 class QuestionStack;
 class RecentKeeper;
 class RecentProjects;
+class RestartFlow;
 class SetupView;
 class SiteFlow;
 class StartPage;
@@ -71,11 +74,17 @@ private:
     static constexpr int setUpMode = 0;
     static constexpr int monitorMode = 1;
     static constexpr int backupsMode = 2;
+    static constexpr int databasesMode = 3;
+    static constexpr int parametersMode = 4;
 
     void connectMenu();
     void makeStart();
     void connectStart();
     void makeSetup();
+    void makeClusterPages();
+    void applyChanges();
+    void deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart);
+    [[nodiscard]] bool showsClusterPage() const; ///< Databases or Parameters
     void connectRuns();
     void fillSwitcher();
     void openTask(const Task &task);
@@ -102,15 +111,18 @@ private:
     MonitorPage *monitor_;
     LeaveFlow *leave_;
     DeployFlow *flow_;
+    RestartFlow *restart_ = nullptr;
     KitFlow *kit_ = nullptr;
     SiteFlow *sites_ = nullptr;
     BackupView *backups_ = nullptr;
+    QTabWidget *databases_ = nullptr;
     MainMenu *menu_;
     Locator *locator_;
     ModeBar *modeBar_;
     QuestionStack *questions_;
     ChangesBar *changes_;
     QStackedWidget *stack_;
+    QVBoxLayout *pages_ = nullptr; ///< the stack, and below it the Operations panel of a cluster page
     StartPage *start_ = nullptr;
     SetupView *setup_ = nullptr;
     bool hasProject_ = false;

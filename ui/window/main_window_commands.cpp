@@ -23,6 +23,7 @@
 #include <QApplication>
 #include <QMenu>
 #include <QStackedWidget>
+#include <QTabWidget>
 
 namespace howdah::ui {
 
@@ -83,6 +84,10 @@ QString MainWindow::helpPage() const
 {
     if (stack_->currentWidget() == start_)
         return QStringLiteral("index");
+    if (stack_->currentWidget() == databases_)
+        return QStringLiteral("users");
+    if (showsClusterPage())
+        return QStringLiteral("postgresql.md#parameters");
     if (stack_->currentWidget() != setup_)
         return stack_->currentWidget() == monitor_ ? QStringLiteral("monitor") : QStringLiteral("backups");
     switch (setup_->step()) {
@@ -92,7 +97,8 @@ QString MainWindow::helpPage() const
     case Step::Backups: return QStringLiteral("backups");
     case Step::Network: return QStringLiteral("network");
     case Step::Alerting: return QStringLiteral("alerting");
-    case Step::Users: return QStringLiteral("users");
+    case Step::Databases:
+    case Step::Parameters:
     case Step::Review:
     case Step::Deploy: break;
     }

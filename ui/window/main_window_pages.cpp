@@ -4,7 +4,6 @@
 
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/backups/backup_view.h"
-#include "ui/monitor/maintenance/repair_access_dialog.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/run/deploy_page.h"
@@ -12,7 +11,6 @@
 #include "ui/start/start_page.h"
 #include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
-#include "ui/window/flows/new_logins.h"
 #include "ui/window/flows/site_flow.h"
 #include "ui/window/flows/start_flow.h"
 #include "ui/window/kit/kit_flow.h"
@@ -31,7 +29,6 @@
 #include "ui/wizard/review/review_page.h"
 #include "ui/wizard/review/stale_files_card.h"
 #include "ui/wizard/setup_view.h"
-#include "ui/wizard/users/users_page.h"
 
 #include <QAction>
 #include <QDir>
@@ -81,12 +78,7 @@ void MainWindow::makeSetup()
     auto *hosts = new HostsPage(*workspace_);
     setup_->setPage(Step::Hosts, hosts);
     setup_->setPage(Step::Disks, new DisksPage(*workspace_));
-    auto *postgres = new PostgresPage(*workspace_);
-    setup_->setPage(Step::Postgres, postgres);
-    connect(&monitor_->actions(), &MonitorActions::parametersRequested, this, [this, postgres] {
-        goTo(Step::Postgres);
-        postgres->showParameter({});
-    });
+    setup_->setPage(Step::Postgres, new PostgresPage(*workspace_));
     setup_->setPage(Step::Backups, new BackupsPage(*workspace_));
     setup_->setPage(Step::Network, new NetworkPage(*workspace_));
     auto *alerting = new AlertingPage(*workspace_);
@@ -97,18 +89,8 @@ void MainWindow::makeSetup()
     auto *review = new ReviewPage(*workspace_);
     setup_->setPage(Step::Review, review);
     setup_->setFooterButton(Step::Review, review->deployButton());
-    auto *deploy = new DeployPage(*workspace_);
-    setup_->setPage(Step::Deploy, deploy);
-    auto *users = new UsersPage(*workspace_);
-    setup_->setPage(Step::Users, users);
-    connect(&monitor_->actions(), &MonitorActions::usersRequested, this, [this] { goTo(Step::Users); });
-    connect(users, &UsersPage::reviewRequested, &monitor_->actions(), &MonitorActions::reviewRequested);
-    connect(users, &UsersPage::repairRequested, this, [this](const QString &subject) {
-        auto *dialog = new RepairAccessDialog(*workspace_, subject, this);
-        dialog->open();
-        dialog->replan();
-    });
-    connect(&workspace_->deployment, &Run::finished, this, [this] { announceNewLogins(*workspace_, *notices_); });
+    auto *deployPage = new DeployPage(*workspace_);
+    setup_->setPage(Step::Deploy, deployPage);
     stack_->addWidget(monitor_);
     backups_ = new BackupView(*workspace_);
     stack_->addWidget(backups_);
@@ -140,11 +122,9 @@ void MainWindow::makeSetup()
         status_->say(state, QStringLiteral("%1: %2").arg(workspace_->document.title(), text));
     });
     connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);
-    connect(review, &ReviewPage::deployRequested, this, [this](const auto &compared, const Consent &consent) {
-        saveBeforeDeploy([this, compared, consent] { flow_->deploy(compared, consent); });
-    });
+    connect(review, &ReviewPage::deployRequested, this, &MainWindow::deploy);
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
-    connect(deploy, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
+    connect(deployPage, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
 }
 
 void MainWindow::connectRuns()
@@ -158,9 +138,9 @@ void MainWindow::connectRuns()
     });
     connect(workspace_.get(), &Workspace::saveRequested, this, [this] { files_->save(); });
     const auto resume = [this] { saveBeforeDeploy([this] { flow_->resume(); }); };
-    const auto *deploy = qobject_cast<DeployPage *>(setup_->page(Step::Deploy));
-    connect(deploy, &DeployPage::resumeRequested, this, resume);
-    connect(deploy, &DeployPage::kitRequested, kit_, &KitFlow::save);
+    const auto *deployPage = qobject_cast<DeployPage *>(setup_->page(Step::Deploy));
+    connect(deployPage, &DeployPage::resumeRequested, this, resume);
+    connect(deployPage, &DeployPage::kitRequested, kit_, &KitFlow::save);
     const RunResult *result = monitor_->operations().view()->result();
     connect(result, &RunResult::resumeRequested, this, resume);
     connect(result, &RunResult::kitRequested, kit_, &KitFlow::save);

@@ -92,6 +92,12 @@ int ModeBar::addMode(const QString &title, const QIcon &icon)
     return tabs_->addTab(icon, title);
 }
 
+void ModeBar::setModeVisible(int index, bool isVisible)
+{
+    if (tabs_->isTabVisible(index) != isVisible)
+        tabs_->setTabVisible(index, isVisible);
+}
+
 void ModeBar::setMode(int index)
 {
     if (index == tabs_->currentIndex())

@@ -21,6 +21,7 @@ public:
     explicit ModeBar(QWidget *locator, QWidget *parent = nullptr);
 
     int addMode(const QString &title, const QIcon &icon);
+    void setModeVisible(int index, bool isVisible);
     /// Emits modeChosen(), also for the current mode.
     void setMode(int index);
     /// Of the button with the project's name.

@@ -1,6 +1,7 @@
 #include "ui/window/project_targets.h"
 
 #include "core/project/parameter_table.h"
+#include "ui/pages/parameters/parameters_page.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/postgres/passwords_card.h"
 #include "ui/wizard/postgres/postgres_page.h"
@@ -49,11 +50,12 @@ void addPostgresCards(SetupView &setup, const std::function<void(Step)> &goTo, s
                          goTo(Step::Postgres);
                          page->reveal(page->findChild<PasswordsCard *>());
                      }});
+    auto *parameters = qobject_cast<ParametersPage *>(setup.page(Step::Parameters));
     for (const ParameterRow &row : parameterRows()) {
         if (row.last == newestKnownPostgres())
-            found.push_back({row.name, Words::tr("PostgreSQL parameters"), [page, goTo, name = row.name] {
-                                 goTo(Step::Postgres);
-                                 page->showParameter(name);
+            found.push_back({row.name, Words::tr("PostgreSQL parameters"), [parameters, goTo, name = row.name] {
+                                 goTo(Step::Parameters);
+                                 parameters->find(name);
                              }});
     }
 }

@@ -49,13 +49,7 @@ private:
 
 Step stepAfter(Step step)
 {
-    return step == Step::Users ? Step::Review : static_cast<Step>(static_cast<int>(step) + 1);
-}
-
-/// All buttons of the footer are as wide as the longest title.
-QString buttonTitle(Step step)
-{
-    return step == Step::Users ? SetupView::tr("Users") : title(step);
+    return static_cast<Step>(static_cast<int>(step) + 1);
 }
 
 QWidget *fileLine(QWidget *first, QLabel *second)
@@ -151,9 +145,9 @@ void SetupView::resetVisited()
 void SetupView::sizeButtons()
 {
     QSize size;
-    for (const Step step : allSteps) {
-        back_->setText(tr("Bac&k: %1").arg(buttonTitle(step)));
-        next_->setText(tr("&Next: %1").arg(buttonTitle(step)));
+    for (const Step step : wizardSteps) {
+        back_->setText(tr("Bac&k: %1").arg(title(step)));
+        next_->setText(tr("&Next: %1").arg(title(step)));
         size = size.expandedTo(back_->sizeHint()).expandedTo(next_->sizeHint());
     }
     back_->setFixedSize(size);
@@ -173,6 +167,8 @@ void SetupView::changeEvent(QEvent *event)
 void SetupView::setPage(Step step, QWidget *page)
 {
     pages_.insert(step, page);
+    if (step > Step::Deploy)
+        return;
     stack_->addWidget(page);
     if (step == step_)
         stack_->setCurrentWidget(page);
@@ -187,6 +183,10 @@ void SetupView::setFooterButton(Step step, QPushButton *button)
 
 void SetupView::goTo(Step step)
 {
+    if (step > Step::Deploy) {
+        Q_EMIT pageRequested(step);
+        return;
+    }
     if (QWidget *page = pages_.value(step))
         stack_->setCurrentWidget(page);
     const bool moved = step != step_;
@@ -195,6 +195,7 @@ void SetupView::goTo(Step step)
     rail_->setVisited(visited_);
     rail_->setStep(step);
     update();
+    Q_EMIT pageRequested(step);
     if (moved)
         Q_EMIT stepChanged(step);
 }
@@ -202,7 +203,7 @@ void SetupView::goTo(Step step)
 void SetupView::showField(const QString &field)
 {
     goTo(stepOf(field));
-    if (auto *form = qobject_cast<FormPage *>(page(step_)))
+    if (auto *form = qobject_cast<FormPage *>(page(stepOf(field))))
         form->reveal(field);
 }
 
@@ -237,10 +238,9 @@ void SetupView::update()
     show_->setVisible(status.state == State::Problem && !faultyField_.isEmpty() && step_ != Step::Review);
     const bool first = step_ == Step::Hosts;
     back_->setEnabled(!first);
-    back_->setText(first ? tr("Bac&k")
-                         : tr("Bac&k: %1").arg(buttonTitle(static_cast<Step>(static_cast<int>(step_) - 1))));
-    next_->setVisible(!footerButtons_.contains(step_));
-    next_->setText(tr("&Next: %1").arg(buttonTitle(stepAfter(step_))));
+    back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(static_cast<Step>(static_cast<int>(step_) - 1))));
+    next_->setVisible(!footerButtons_.contains(step_) && step_ != Step::Deploy);
+    next_->setText(tr("&Next: %1").arg(title(stepAfter(step_))));
     for (auto it = footerButtons_.cbegin(); it != footerButtons_.cend(); ++it)
         it.value()->setVisible(it.key() == step_);
 }

@@ -22,7 +22,8 @@ class SetupView final : public QWidget {
 public:
     explicit SetupView(Workspace &workspace, QWidget *parent = nullptr);
 
-    void setPage(Step step, QWidget *page); ///< takes it
+    /// Takes the page of a wizard's step. The window shows the other pages.
+    void setPage(Step step, QWidget *page);
     /// At the footer's right while its step is shown: Deploy… on Review.
     void setFooterButton(Step step, QPushButton *button);
     void goTo(Step step);
@@ -33,6 +34,7 @@ public:
 
 Q_SIGNALS:
     void stepChanged(howdah::ui::Step step);
+    void pageRequested(howdah::ui::Step step); ///< by every goTo(): the window is to bring it to the front
 
 protected:
     void resizeEvent(QResizeEvent *event) override;

@@ -190,10 +190,8 @@ QString settingsLine(Step step, const Workspace &workspace)
         return backupsLine(project.backup);
     if (step == Step::Alerting)
         return alertingLine(project);
-    if (step == Step::Users)
-        return project.postgres.users.empty()
-                   ? Text::tr("optional; only the owners")
-                   : Text::tr("%n user(s)", nullptr, static_cast<int>(project.postgres.users.size()));
+    if (step > Step::Deploy)
+        return {};
     if (project.hosts.empty())
         return Text::tr("not started");
     if (step == Step::Network)
@@ -311,7 +309,8 @@ QString title(Step step)
     case Step::Network: return Text::tr("Network");
     case Step::Alerting: return Text::tr("Alerting");
     case Step::Review: return Text::tr("Review");
-    case Step::Users: return Text::tr("Databases and users");
+    case Step::Databases: return Text::tr("Databases");
+    case Step::Parameters: return Text::tr("Parameters");
     case Step::Deploy: break;
     }
     return Text::tr("Deploy");
@@ -327,7 +326,8 @@ QString iconName(Step step)
     case Step::Network: return QStringLiteral("network-connect");
     case Step::Alerting: return QStringLiteral("alerting");
     case Step::Review: return QStringLiteral("task-complete");
-    case Step::Users: return QStringLiteral("users");
+    case Step::Databases: return QStringLiteral("users");
+    case Step::Parameters: return QStringLiteral("configure");
     case Step::Deploy: break;
     }
     return QStringLiteral("media-playback-start");
@@ -348,8 +348,10 @@ Step stepOf(const QString &field)
     for (const char *users :
          {"postgres.users", "postgres.private_databases", "postgres.hba", "postgres.ldap", "ldap/"}) {
         if (field.startsWith(QLatin1String(users)))
-            return Step::Users;
+            return Step::Databases;
     }
+    if (field.startsWith(QLatin1String("postgres.parameters")) || field == QLatin1String("postgres.tuning"))
+        return Step::Parameters;
     if (field.startsWith(QLatin1String("backup")))
         return Step::Backups;
     if (field.startsWith(QLatin1String("monitoring")) || field.startsWith(QLatin1String("thresholds")))

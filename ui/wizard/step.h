@@ -6,15 +6,17 @@
 #include <array>
 #include <bitset>
 #include <functional>
+#include <span>
 
 namespace howdah::ui {
 
-/// The steps of setting a cluster up, in their order. Users is last, because a first deployment needs none.
-enum class Step { Hosts, Disks, Postgres, Backups, Network, Alerting, Review, Deploy, Users };
+/// The wizard's steps in their order, and then the two pages that edit the project outside the wizard.
+enum class Step { Hosts, Disks, Postgres, Backups, Network, Alerting, Review, Deploy, Databases, Parameters };
 
-inline constexpr std::array<Step, 9> allSteps = {Step::Hosts,   Step::Disks,   Step::Postgres,
-                                                 Step::Backups, Step::Network, Step::Alerting,
-                                                 Step::Review,  Step::Deploy,  Step::Users};
+inline constexpr std::array<Step, 10> allSteps = {Step::Hosts,     Step::Disks,     Step::Postgres, Step::Backups,
+                                                  Step::Network,   Step::Alerting,  Step::Review,   Step::Deploy,
+                                                  Step::Databases, Step::Parameters};
+inline constexpr std::span<const Step, 8> wizardSteps = std::span(allSteps).first<8>();
 
 /// The steps whose status is reported. Visiting Review counts as visiting every step.
 class VisitedSteps {

@@ -96,14 +96,14 @@ void StepModel::setVisited(const VisitedSteps &visited)
 
 int StepModel::rowCount(const QModelIndex &parent) const
 {
-    return parent.isValid() ? 0 : static_cast<int>(allSteps.size());
+    return parent.isValid() ? 0 : static_cast<int>(wizardSteps.size());
 }
 
 QVariant StepModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
-    const Step step = allSteps.at(static_cast<std::size_t>(index.row()));
+    const Step step = wizardSteps[static_cast<std::size_t>(index.row())];
     const StepStatus &status = shown_.at(static_cast<std::size_t>(index.row()));
     switch (role) {
     case Qt::DisplayRole: return title(step);
@@ -118,8 +118,8 @@ QVariant StepModel::data(const QModelIndex &index, int role) const
 
 void StepModel::update()
 {
-    for (std::size_t i = 0; i < allSteps.size(); ++i) {
-        StepStatus now = statusOf(allSteps.at(i), workspace_, visited_);
+    for (std::size_t i = 0; i < wizardSteps.size(); ++i) {
+        StepStatus now = statusOf(wizardSteps[i], workspace_, visited_);
         if (now == shown_.at(i))
             continue;
         shown_.at(i) = std::move(now);
@@ -141,7 +141,7 @@ StepRail::StepRail(Workspace &workspace, QWidget *parent) : QListView(parent), s
     setNarrow(false);
     connect(selectionModel(), &QItemSelectionModel::currentChanged, this, [this](const QModelIndex &current) {
         if (current.isValid())
-            Q_EMIT stepChosen(allSteps.at(static_cast<std::size_t>(current.row())));
+            Q_EMIT stepChosen(wizardSteps[static_cast<std::size_t>(current.row())]);
     });
 }
 

@@ -24,7 +24,7 @@ private:
 
     Workspace &workspace_;
     VisitedSteps visited_ = VisitedSteps::all();
-    std::array<StepStatus, allSteps.size()> shown_;
+    std::array<StepStatus, wizardSteps.size()> shown_;
 };
 
 /// The steps at the left of the window; narrow: their pictures alone.

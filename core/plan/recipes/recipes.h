@@ -63,6 +63,8 @@ void holdBackPackagedEtcd(const PlanContext &context, const Host &host, StepBuil
 [[nodiscard]] YamlNode::Map dynamicConfig(const PlanContext &context);
 /// PostgreSQL's parameters in it.
 [[nodiscard]] QMap<QString, QString> wantedParameters(const PlanContext &context);
+/// The parameters that the deployment changes in Patroni's configuration, and that take effect only after a restart.
+[[nodiscard]] QStringList parametersAwaitingRestart(const PlanContext &context, const HostFacts &leader);
 /// What PostgreSQL archives with into the project's repository.
 [[nodiscard]] QString archiveCommand(const Project &project);
 /// The same, until there is a full backup: what the repository held before PostgreSQL archived to it is cut off from what follows. A shell takes

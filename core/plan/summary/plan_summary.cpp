@@ -195,13 +195,19 @@ int postgresVersionOn(const Project &project, const OsFacts &os)
     return platform ? platform->postgresVersion : 0;
 }
 
-std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan)
+std::vector<PlanWarning> planNotes(const Plan &plan)
 {
     std::vector<PlanWarning> warnings;
     for (const Step &step : plan.steps) {
         for (const Note &note : step.notes())
             warnings.push_back({SummaryText::tr("%1: the deployment %2").arg(step.host, note.what), note.hint});
     }
+    return warnings;
+}
+
+std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan)
+{
+    std::vector<PlanWarning> warnings = planNotes(plan);
     const std::vector<const Host *> balancers = project.withRole(Role::Haproxy);
     if (balancers.size() == 1 && project.withRole(Role::Postgres).size() > 1)
         warnings.push_back({SummaryText::tr("%1 is the only load balancer").arg(balancers.front()->name),
@@ -267,6 +273,10 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
     if (!summary.users.isEmpty())
         postgres << SummaryText::tr("Users: %1").arg(commaList(summary.users.mid(0, namedUsers)))
                         + (summary.users.size() > namedUsers ? QStringLiteral(", …") : QString());
+    QStringList restarts = summary.restarts;
+    if (!summary.awaitRestart.isEmpty())
+        restarts
+            << SummaryText::tr("A rolling restart is required afterward, for %1").arg(commaList(summary.awaitRestart));
     std::vector<SummarySection> sections{{SummaryText::tr("Changes"), summary.changes},
                                          {QStringLiteral("PostgreSQL"), postgres},
                                          {SummaryText::tr("Hosts"), summary.hosts},
@@ -275,7 +285,7 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
                                          {SummaryText::tr("Failover"), summary.failover},
                                          {SummaryText::tr("Backups"), summary.backups},
                                          {SummaryText::tr("Monitoring"), summary.monitoring},
-                                         {SummaryText::tr("Restarts"), orNone(summary.restarts), true},
+                                         {SummaryText::tr("Restarts"), orNone(restarts), true},
                                          {SummaryText::tr("Downtime"), summary.downtime, true}};
     // What a change costs is read together with it, before the settings that stay as they are.
     if (!summary.changes.isEmpty())

@@ -51,11 +51,15 @@ struct PlanSummary {
     QStringList monitoring;
     QStringList failover; ///< the preset, and the expected RTO and RPO
     QStringList users;
+    bool interrupts = false;  ///< false: `downtime` says that there is none
+    QStringList awaitRestart; ///< the parameters that require a rolling restart after the deployment
 };
 
 /// `plan` is the deployment plan for this project and these facts. Pure.
 [[nodiscard]] PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, const Plan &plan);
 
+/// The notes of the plan's steps.
+[[nodiscard]] std::vector<PlanWarning> planNotes(const Plan &plan);
 /// The warnings that validate() does not report. They need no acceptance.
 [[nodiscard]] std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan);
 

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
+#include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/plan/summary/summary_parts.h"
 
@@ -89,10 +90,7 @@ QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary
     if (!hosts.poolers.isEmpty())
         lines << SummaryText::tr("Clients of the pooler are disconnected when PgBouncer restarts on %1")
                      .arg(commaList(hosts.poolers));
-    lines += lostEndpointLines(context);
-    if (lines.isEmpty())
-        lines << (context.initialized ? SummaryText::tr("None expected") : SummaryText::tr("None: the cluster is new"));
-    return lines;
+    return lines + lostEndpointLines(context);
 }
 
 } // namespace
@@ -109,9 +107,16 @@ void summarizeInterruptions(const PlanContext &context, const Plan &plan, PlanSu
                          step.host);
     }
     summary.restarts = restarts.lines(QStringLiteral("%2: %1"));
-    if (!summary.isBlocked)
-        summary.downtime = downtimeLines(context, summary, interruptedHosts(plan));
-    if (!summary.isBlocked && !stepsToSilence(context.project, context.facts, plan).isEmpty())
+    if (summary.isBlocked)
+        return;
+    if (plan.find(stepId(*context.leader, "settings")) != nullptr && context.factsOf(*context.leader).patroniConfig)
+        summary.awaitRestart = parametersAwaitingRestart(context, context.factsOf(*context.leader));
+    summary.downtime = downtimeLines(context, summary, interruptedHosts(plan));
+    summary.interrupts = !summary.downtime.isEmpty();
+    if (!summary.interrupts)
+        summary.downtime << (context.initialized ? SummaryText::tr("None expected")
+                                                 : SummaryText::tr("None: the cluster is new"));
+    if (!stepsToSilence(context.project, context.facts, plan).isEmpty())
         summary.downtime << silenceNotice().chopped(1);
 }
 

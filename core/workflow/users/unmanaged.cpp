@@ -9,20 +9,30 @@
 
 namespace howdah {
 
+QStringList rolesOutside(const Project &project, const AccessReport &report)
+{
+    const QStringList known = databaseOwners(project) << QStringLiteral("postgres") << QStringLiteral("replicator")
+                                                      << QStringLiteral("rewinder");
+    QStringList roles = report.logins ? report.logins->keys() : QStringList();
+    roles.removeIf([&](const QString &name) {
+        return name.startsWith(u"howdah_") || known.contains(name) || userOfLogin(project, name) != nullptr;
+    });
+    return roles;
+}
+
 std::vector<Unmanaged> unmanagedIn(const Project &project, const AccessReport &report)
 {
     std::vector<Unmanaged> found;
-    QStringList known = databaseOwners(project) << QStringLiteral("rewinder");
+    QStringList roles = rolesOutside(project, report);
     for (const auto &[name, owner] : report.owners.asKeyValueRange()) {
         if (name == u"postgres" || std::ranges::count(project.postgres.databases, name, &Database::name) > 0)
             continue;
         found.push_back({name, owner});
-        known << owner;
+        roles.removeAll(owner);
     }
     const QMap<QString, LoginState> logins = report.logins.value_or(QMap<QString, LoginState>());
-    for (const auto &[name, state] : logins.asKeyValueRange()) {
-        if (state.canLogIn && state.canBePooled && !name.startsWith(u"howdah_") && !known.contains(name)
-            && userOfLogin(project, name) == nullptr)
+    for (const QString &name : std::as_const(roles)) {
+        if (logins.value(name).canLogIn && logins.value(name).canBePooled)
             found.push_back({name});
     }
     return found;

@@ -13,6 +13,8 @@ struct Unmanaged {
 
 /// The databases come first. Superusers, replication roles and Howdah's own roles are left out.
 [[nodiscard]] std::vector<Unmanaged> unmanagedIn(const Project &project, const AccessReport &report);
+/// The roles that are neither in the project nor Howdah's or Patroni's own, including those that cannot be added.
+[[nodiscard]] QStringList rolesOutside(const Project &project, const AccessReport &report);
 [[nodiscard]] QString unmanagedText(const Unmanaged &item);
 
 void addToProject(Project &project, const Unmanaged &item);

@@ -105,7 +105,7 @@ void PasswordsDialog::describe(OperationPreview &preview)
     if (preview.forecast && std::ranges::any_of(changes().rotate, secret_name::isClientPassword)) {
         preview.forecast->downtime = tr("New connections fail until the applications have the new password");
         preview.forecast->warn(tr("The old password stops working at once, and “Connect” has the new one. To avoid "
-                                  "the outage, use “Rotate password…” in “Databases and users”."));
+                                  "the outage, use “Rotate password…” in “Databases”."));
     }
     DeploymentDialog::describe(preview);
 }

@@ -8,7 +8,30 @@
 
 #include <QPushButton>
 
+#include <algorithm>
+
 namespace howdah::ui {
+
+namespace {
+
+/// The owners of the databases that the deployment has added to a running cluster.
+QStringList newOwners(const ComparedPlan &compared)
+{
+    QStringList owners;
+    for (const HostFacts &host : compared.facts) {
+        const PostgresFacts *server = host.postgres.found();
+        if (server == nullptr || server->inRecovery)
+            continue;
+        for (const Database &database : compared.project.postgres.databases) {
+            if (!database.owner.isEmpty()
+                && std::ranges::count(server->databases, database.name, &DatabaseFact::name) == 0)
+                owners << database.owner;
+        }
+    }
+    return owners;
+}
+
+} // namespace
 
 void announceNewLogins(Workspace &workspace, NoticeArea &notices)
 {
@@ -31,12 +54,15 @@ void announceNewLogins(Workspace &workspace, NoticeArea &notices)
         }
     }
     if (logins.isEmpty())
+        logins = newOwners(*compared);
+    if (logins.isEmpty())
         return;
     auto *card = new InlineQuestion(Tone::Accent);
     card->setButtonsInRow();
     card->setHeadline(ConnectionDialog::tr("Ready to log in: %1").arg(logins.mid(0, 5).join(QStringLiteral(", "))));
+    const DatabaseUser *first = userOfLogin(compared->project, logins.first());
     QObject::connect(card->addButton(ConnectionDialog::tr("Connection string…")), &QPushButton::clicked, card,
-                     [&workspace, card, user = userOfLogin(compared->project, logins.first())->name] {
+                     [&workspace, card, user = first != nullptr ? first->name : logins.first()] {
                          (new ConnectionDialog(workspace, card->window(), user))->open();
                          card->deleteLater();
                      });

@@ -1,4 +1,5 @@
 #include "ui/wizard/hosts/hosts_page.h"
+#include "ui/document/fixed_setting.h"
 
 #include "ui/document/questions/question_stack.h"
 #include "ui/theme/icons.h"
@@ -40,6 +41,7 @@ HostsPage::HostsPage(Workspace &workspace, QWidget *parent)
       details_(new DetailsCard),
       check_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("Check h&osts")))
 {
+    fixOnceDeployed(*access_->focusProxy(), workspace); // the cluster name
     SshForm::labelFields();
     buildHead();
     buildBody();

@@ -7,16 +7,13 @@ namespace howdah::ui {
 
 class FieldBindings;
 class MeaningCard;
-class ParametersCard;
 
-/// The settings of PostgreSQL and Patroni: packages, data, databases, availability, parameters and passwords.
+/// The settings of PostgreSQL and Patroni: packages, data, databases, availability and passwords.
 class PostgresPage final : public FormPage {
     Q_OBJECT
 
 public:
     explicit PostgresPage(Workspace &workspace, QWidget *parent = nullptr);
-
-    void showParameter(const QString &name); ///< of PostgreSQL
 
 private:
     void showMessages();
@@ -24,7 +21,6 @@ private:
 
     Workspace &workspace_;
     FieldBindings *bindings_;
-    ParametersCard *parameters_;
     MeaningCard *meaning_;
 };
 

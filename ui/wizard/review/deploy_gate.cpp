@@ -213,7 +213,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
         gate.items.push_back({State::NeedsYou,
                               Words::tr("Missing: %1").arg(label),
                               Words::tr("Enter repository keys on the Backups page, the credentials of alert receivers "
-                                        "on the Alerting page, the LDAP password under Databases and users, and other "
+                                        "on the Alerting page, the LDAP password under Databases, and other "
                                         "passwords on the PostgreSQL or Network page."),
                               {},
                               false});

@@ -67,7 +67,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     body()->addWidget(question_);
     question_->addContent(erase_);
     erase_->setProperty("changesHosts", true);
-    connect(erase_, &TypeToConfirm::confirmed, this, &ReviewPage::goOn);
+    connect(erase_, &TypeToConfirm::confirmed, this, [this] { goOn(false); });
     body()->addWidget(tabs_, 1);
     notice_->setVisible(false);
     question_->setVisible(false);
@@ -369,6 +369,12 @@ void ReviewPage::ask()
         question_->setHeadline(tr("Deploy %1 now?").arg(shown_->project.cluster));
         question_->setDetail(work);
         go = question_->addButton(tr("Deplo&y now"));
+        if (!summary_.awaitRestart.isEmpty()) {
+            question_->setDetail(work + u'\n' + tr("The restart stops writes while the leader restarts."));
+            QPushButton *restart = question_->addButton(tr("Deploy and &restart"));
+            restart->setProperty("changesHosts", true);
+            connect(restart, &QPushButton::clicked, this, [this] { goOn(true); });
+        }
         cancel = question_->addButton(tr("Cancel"));
         go->setDefault(true);
     }
@@ -380,21 +386,21 @@ void ReviewPage::ask()
     });
     if (go != nullptr) {
         go->setProperty("changesHosts", true);
-        connect(go, &QPushButton::clicked, this, &ReviewPage::goOn);
+        connect(go, &QPushButton::clicked, this, [this] { goOn(false); });
     }
     question_->setVisible(true);
     (go == nullptr ? cancel : go)->setFocus();
     refreshButtons();
 }
 
-void ReviewPage::goOn()
+void ReviewPage::goOn(bool restart)
 {
     question_->setVisible(false);
     const Result<Consent> consent = Consent::typed({shown_->project.cluster, shown_->plan.losses()}, erase_->typed());
     // What was agreed to is what is shown; if anything moved meanwhile, it is asked again.
     if (consent && deployGate(workspace_, QDateTime::currentDateTimeUtc()).open
         && shown_ == workspace_.comparison.latest())
-        Q_EMIT deployRequested(shown_, *consent);
+        Q_EMIT deployRequested(shown_, *consent, restart);
     refresh();
 }
 

@@ -44,8 +44,9 @@ public:
     void deploy();
 
 Q_SIGNALS:
-    /// With the consent to what the plan destroys.
-    void deployRequested(std::shared_ptr<const howdah::ui::ComparedPlan> compared, const howdah::Consent &consent);
+    /// With the consent to what the plan destroys. `restart`: a rolling restart is to follow.
+    void deployRequested(std::shared_ptr<const howdah::ui::ComparedPlan> compared, const howdah::Consent &consent,
+                         bool restart = false);
     /// The page of the deployment that is going on is wanted.
     void runRequested();
 
@@ -69,7 +70,7 @@ private:
     [[nodiscard]] QString whyNoPlan() const; ///< "" = there is one
     [[nodiscard]] QString consequences() const;
     void ask();
-    void goOn();
+    void goOn(bool restart);
 
     Workspace &workspace_;
     DeployGate gate_;

@@ -185,15 +185,7 @@ Act setConfig(const PlanContext &context, const Difference &config)
 /// A plan without a restart must not be taken for one whose settings are in force at once.
 std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &leader)
 {
-    const QMap<QString, QString> found = parametersIn(leader.patroniConfig.value_or(QJsonObject()));
-    QMap<QString, QString> wanted = wantedParameters(context);
-    wanted.remove(QStringLiteral("shared_preload_libraries")); // new libraries have their restart in the plan
-    QStringList waiting;
-    for (const auto &[name, value] : wanted.asKeyValueRange()) {
-        const ParameterForm form = leader.settings ? leader.settings->inForce.value(name).form : ParameterForm();
-        if (needsRestart(name) && !isSameValue(found.value(name), value, form))
-            waiting << name;
-    }
+    const QStringList waiting = parametersAwaitingRestart(context, leader);
     if (waiting.isEmpty())
         return {};
     return {{PlanText::tr("changes settings that require a restart: %1").arg(waiting.join(QStringLiteral(", "))),
@@ -259,6 +251,20 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
     if (step.add(setConfig(context, differenceOf(wanted, facts))) && !settingsComeFirst(context))
         step.note(lostRules(context));
     plan.add(std::move(step));
+}
+
+QStringList parametersAwaitingRestart(const PlanContext &context, const HostFacts &leader)
+{
+    const QMap<QString, QString> found = parametersIn(leader.patroniConfig.value_or(QJsonObject()));
+    QMap<QString, QString> wanted = wantedParameters(context);
+    wanted.remove(QStringLiteral("shared_preload_libraries")); // new libraries have their restart in the plan
+    QStringList waiting;
+    for (const auto &[name, value] : wanted.asKeyValueRange()) {
+        const ParameterForm form = leader.settings ? leader.settings->inForce.value(name).form : ParameterForm();
+        if (needsRestart(name) && !isSameValue(found.value(name), value, form))
+            waiting << name;
+    }
+    return waiting;
 }
 
 } // namespace howdah

@@ -112,7 +112,8 @@ private:
         if (after.isEmpty())
             changes_.added << AccessWords::tr("Allow %1 to connect from all client networks").arg(role_);
         else if (coversNetworks(after, before) || (!isUser(before_) && !after_.contains(QStringLiteral("adopt"))))
-            changes_.added << AccessWords::tr("Allow %1 to connect from %2").arg(role_, after);
+            changes_.added
+                << AccessWords::tr("Allow %1 to connect from %2, but not through HAProxy's ports").arg(role_, after);
         else
             changes_.removed
                 << AccessWords::tr(

@@ -9,12 +9,14 @@
 #include "ui/monitor/monitor_page.h"
 #include "ui/monitor/operations/operation_run.h"
 #include "ui/monitor/operations/reinitialize_dialog.h"
+#include "ui/pages/apply_dialog.h"
+#include "ui/pages/parameters/parameters_page.h"
 #include "ui/run/operations_panel.h"
 #include "ui/start/start_page.h"
+#include "ui/widgets/forms/form.h"
 #include "ui/window/changes_bar.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
-#include "ui/wizard/postgres/parameters_card.h"
 #include "ui/wizard/review/review_page.h"
 #include "ui/wizard/setup_view.h"
 
@@ -132,17 +134,50 @@ TEST_F(DailyWork, AChangedParameterIsInTheBarUntilItIsUndone)
     bar->setRecord(ClusterRecord{sharedProject(sampleProject()), {}, {}, {}});
     EXPECT_FALSE(bar->isVisible());
     action("Parameters")->trigger();
-    EXPECT_TRUE(window_.findChild<ui::ParametersCard *>()->isVisible());
+    EXPECT_TRUE(window_.findChild<ui::ParametersPage *>()->isVisible());
     workspace().document.edit("Set", {},
                               [](Project &project) { project.postgres.parameters.insert("work_mem", "1GB"); });
     EXPECT_TRUE(bar->isVisible());
-    bar->findChild<QPushButton *>()->click();
+    bar->findChild<QPushButton *>("apply")->click();
+    ASSERT_TRUE(window_.findChild<ui::ApplyDialog *>()->isVisible());
+    window_.findChild<ui::ApplyDialog *>()->reject();
+    window_.showMonitor();
+    bar->findChild<QPushButton *>("review")->click();
     EXPECT_TRUE(window_.findChild<ui::ReviewPage *>()->isVisible());
     EXPECT_FALSE(bar->isVisible());
     window_.goTo(ui::Step::Hosts);
     EXPECT_TRUE(bar->isVisible());
     workspace().document.undoStack()->undo();
     EXPECT_FALSE(bar->isVisible());
+}
+
+TEST_F(DailyWork, ARunAppearsOnThePageThatStartedIt)
+{
+    window_.goTo(ui::Step::Parameters);
+    const auto run = startRun();
+    Q_EMIT workspace().operations.showRequested(workspace().operations.runs().back().get());
+    const auto *panel = window_.findChild<ui::OperationsPanel *>();
+    EXPECT_TRUE(panel->isVisible() && window_.findChild<ui::ParametersPage *>()->isVisible());
+    window_.goTo(ui::Step::Hosts);
+    EXPECT_FALSE(panel->isVisible());
+    window_.showMonitor();
+    EXPECT_TRUE(panel->isVisible() && window_.findChild<ui::MonitorPage *>()->isAncestorOf(panel));
+    run->release.set_value();
+}
+
+TEST_F(DailyWork, SettingsThatAreFixedAreReadOnlyUntilAnotherProjectIsOpened)
+{
+    const auto editable = [&] {
+        int count = 0;
+        for (const ui::Form *form : window_.findChildren<ui::Form *>()) {
+            for (const char *field : {"postgres.version", "postgres.data_parent", "postgres.locale"})
+                count += form->editor(field) != nullptr && form->editor(field)->isEnabled() ? 1 : 0;
+        }
+        return count;
+    };
+    EXPECT_EQ(editable(), 0);
+    window_.switchTo(otherProject());
+    EXPECT_TRUE(waitUntil([&] { return editable() == 3; }));
 }
 
 TEST_F(DailyWork, AParameterThatIsAlreadyLiveIsNotUndeployed)

@@ -3,7 +3,6 @@
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
 #include "ui/wizard/postgres/member_size.h"
-#include "ui/wizard/postgres/parameter_model.h"
 #include "ui/wizard/postgres/postgres_meaning.h"
 
 #include <gtest/gtest.h>
@@ -15,7 +14,6 @@ namespace howdah::test {
 namespace {
 
 using ui::DatabaseModel;
-using ui::ParameterModel;
 
 constexpr auto fatal = QAbstractItemModelTester::FailureReportingMode::Fatal;
 
@@ -52,62 +50,6 @@ TEST(DatabaseModel, TheCellThatIsWrongSaysSo)
     EXPECT_TRUE(model.setData(owner, "pg_monitor", Qt::EditRole));
     EXPECT_EQ(owner.data(ui::StateRole).value<ui::State>(), ui::State::Problem);
     EXPECT_FALSE(owner.siblingAtColumn(DatabaseModel::Name).data(ui::StateRole).isValid());
-}
-
-int rowOf(const ParameterModel &model, const QString &name)
-{
-    for (int row = 0; row < model.rowCount(); ++row) {
-        if (model.index(row, ParameterModel::Name).data().toString() == name)
-            return row;
-    }
-    return -1;
-}
-
-TEST(ParameterModel, ValuesThatHangOnTheHostsAreUnknownBeforeACheck)
-{
-    const auto workspace = workspaceFor(sampleProject());
-    ParameterModel model(*workspace);
-    const QAbstractItemModelTester tester(&model, fatal);
-    const QModelIndex buffers = model.index(rowOf(model, "shared_buffers"), ParameterModel::Value);
-    const QModelIndex level = model.index(rowOf(model, "wal_level"), ParameterModel::Value);
-    EXPECT_EQ(buffers.data().toString(), "computed on deploy");
-    EXPECT_EQ(level.data().toString(), "replica");
-    answerAll(*workspace);
-    EXPECT_EQ(model.index(rowOf(model, "shared_buffers"), ParameterModel::Value).data().toString(), "4096MB");
-}
-
-TEST(ParameterModel, AnOwnValueIsSetAndTakenBack)
-{
-    const auto workspace = workspaceFor(sampleProject());
-    ParameterModel model(*workspace);
-    const QAbstractItemModelTester tester(&model, fatal);
-    const int row = rowOf(model, "work_mem");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), " 32MB ", Qt::EditRole));
-    EXPECT_EQ(workspace->document.project().postgres.parameters.value("work_mem"), "32MB");
-    EXPECT_TRUE(model.hasOwn(row));
-    model.reset(row);
-    EXPECT_TRUE(workspace->document.project().postgres.parameters.isEmpty());
-}
-
-TEST(ParameterModel, AnyParameterCanBeNamed)
-{
-    const auto workspace = workspaceFor(sampleProject());
-    ParameterModel model(*workspace);
-    const QAbstractItemModelTester tester(&model, fatal);
-    EXPECT_EQ(model.rowFor("  "), -1);
-    const int row = model.rowFor("statement_timeout");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), "1min", Qt::EditRole));
-    EXPECT_EQ(workspace->document.project().postgres.parameters.value("statement_timeout"), "1min");
-    EXPECT_EQ(model.rowFor("statement_timeout"), rowOf(model, "statement_timeout"));
-}
-
-TEST(ParameterModel, AnOwnedParameterIsAProblemInItsRow)
-{
-    const auto workspace = workspaceFor(sampleProject());
-    ParameterModel model(*workspace);
-    const int row = model.rowFor("archive_mode");
-    EXPECT_TRUE(model.setData(model.index(row, ParameterModel::Value), "off", Qt::EditRole));
-    EXPECT_EQ(model.index(row, ParameterModel::Value).data(ui::StateRole).value<ui::State>(), ui::State::Problem);
 }
 
 TEST(MemberSize, TheSmallestHostDecides)
@@ -166,28 +108,6 @@ TEST(PostgresMeaning, TheGreatestLagIsNotAllThatAFailoverCanLose)
     for (const ui::Meaning &meaning : ui::postgresMeanings(project, std::nullopt))
         all += meaning.text;
     EXPECT_TRUE(all.contains("at most 1 MiB of WAL, plus that of the last 30 s")) << all.toStdString();
-}
-
-TEST(ParameterModel, ShowsTheLeadersValueTheUnitAndTheRestart)
-{
-    const auto workspace = workspaceFor(sampleProject());
-    const ParameterModel model(*workspace);
-    EXPECT_FALSE(model.hasRunningValues());
-    HostFacts leader;
-    leader.patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
-    leader.patroniCluster =
-        QJsonObject{{"members", QJsonArray{QJsonObject{{"name", "pg1"}, {"role", "leader"}, {"state", "running"}}}}};
-    leader.settings.emplace().inForce.insert("shared_buffers", {"16384", {"integer", "8kB"}, {}, {}, "1GB"});
-    workspace->monitor.replay(sampleProject(),
-                              {{"pg1", QDateTime::currentMSecsSinceEpoch(), leader, Look::Repository}});
-    const auto cell = [&](const char *name, int column) { return model.index(rowOf(model, name), column); };
-    EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(), "128MB");
-    EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(ui::StateRole).value<ui::State>(),
-              ui::State::Warning);
-    EXPECT_EQ(cell("shared_buffers", ParameterModel::Unit).data(), "8kB");
-    EXPECT_NE(cell("shared_buffers", ParameterModel::Restart).data(), "");
-    EXPECT_EQ(cell("lock_timeout", ParameterModel::Restart).data(), "");
-    EXPECT_FALSE(model.isSet(rowOf(model, "lock_timeout")));
 }
 
 } // namespace

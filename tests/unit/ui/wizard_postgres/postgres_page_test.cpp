@@ -145,7 +145,6 @@ TEST(PostgresPage, AnotherProjectIsShownWhole)
 TEST(PostgresPage, FindingsStandAtTheirFields)
 {
     const Shown shown(brokenProject());
-    EXPECT_TRUE(shown.says("shared_buffers") && foldTitled(*shown.page, "Parameters")->isChecked());
     EXPECT_TRUE(shown.says("\"10.2.0.0/33\" is not a valid network"));
     EXPECT_TRUE(shown.says("less than Patroni's minimum"));
 }
@@ -334,10 +333,6 @@ TEST(PostgresPage, EveryKeyIsEditable)
     QTest::mouseClick(databases->viewport(), Qt::LeftButton, {},
                       databases->visualRect(databases->model()->index(0, 0)).center());
     ASSERT_NE(databases->findChild<QLineEdit *>(), nullptr) << "one click opens the editor";
-
-    shown.page->showParameter("work_mem");
-    ASSERT_TRUE(shown.page->focusWidget()->isVisible());
-    EXPECT_NE(shown.button<QPushButton>("&Set value"), nullptr);
 }
 
 TEST(PostgresPage, ShowingAProjectChangesNothing)

@@ -1,9 +1,9 @@
-#include "ui/wizard/users/ldap_fields.h"
+#include "ui/pages/databases/ldap_fields.h"
 
 #include "core/project/required_secrets.h"
 #include "ui/document/secrets/secret_field.h"
+#include "ui/pages/databases/users_page.h"
 #include "ui/widgets/forms/file_field.h"
-#include "ui/wizard/users/users_page.h"
 
 namespace howdah::ui {
 

@@ -1,4 +1,4 @@
-#include "ui/wizard/postgres/parameter_model.h"
+#include "ui/pages/parameters/parameter_model.h"
 
 #include "core/project/parameter_table.h"
 #include "core/project/start_parameters.h"
@@ -74,8 +74,7 @@ QVariant ParameterModel::valueData(const Row &row, int role) const
     case ReasonRole:
         if (isWrong)
             return finding->text;
-        return row.own.isEmpty() ? tr("Double-click or press F2 to override")
-                                 : tr("Without this value: %1").arg(automatic);
+        return row.own.isEmpty() ? tr("Click or press F2 to override") : tr("Without this value: %1").arg(automatic);
     case Qt::AccessibleTextRole: return isWrong ? tr("%1, %2").arg(shown, finding->text) : shown;
     default: return {};
     }

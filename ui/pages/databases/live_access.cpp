@@ -1,4 +1,4 @@
-#include "ui/wizard/users/live_access.h"
+#include "ui/pages/databases/live_access.h"
 
 #include <utility>
 

@@ -1,6 +1,7 @@
-#include "ui/wizard/users/user_dialog.h"
+#include "ui/pages/databases/user_dialog.h"
 
 #include "core/project/access/users.h"
+#include "core/project/network_address.h"
 #include "core/project/validation.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/sentence.h"
@@ -9,6 +10,7 @@
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/forms/fold.h"
 #include "ui/widgets/screen_room.h"
+#include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
 #include <QFormLayout>
@@ -38,7 +40,9 @@ UserDialog::UserDialog(Project project, std::size_t index, QWidget *parent)
       authentication_(new QComboBox),
       limit_(new QSpinBox),
       settings_(new QPlainTextEdit),
+      addNetworks_(new QCheckBox(tr("Add to the &client networks, from which all other users may connect too"))),
       adopt_(new QCheckBox(tr("The role e&xists already; keep its password"))),
+      state_(new StateIcon),
       message_(textLabel()),
       accept_(new QPushButton)
 {
@@ -67,6 +71,8 @@ UserDialog::UserDialog(Project project, std::size_t index, QWidget *parent)
     form->addRow(tr("&Name"), name_);
     form->addRow(tr("Access"), makeAccessRows(original_));
     form->addRow(tr("Only &from"), networks_);
+    addNetworks_->setObjectName(QStringLiteral("addNetworks"));
+    form->addRow(addNetworks_);
     QWidget *advanced = makeAdvancedRows(original_);
     auto *fold = new Fold(tr("Advanced settings"), advanced);
     fold->setChecked(original_.adopt || original_.connectionLimit != 0 || !original_.settings.isEmpty()
@@ -81,7 +87,10 @@ UserDialog::UserDialog(Project project, std::size_t index, QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 14, 18, 12);
     layout->addWidget(new FittedScrollArea(content));
-    layout->addWidget(message_);
+    auto *verdict = new QHBoxLayout;
+    verdict->addWidget(state_, 0, Qt::AlignTop);
+    verdict->addWidget(message_, 1);
+    layout->addLayout(verdict);
     layout->addStretch(1);
     layout->addLayout(buttons);
     message_->setMinimumHeight(3 * message_->fontMetrics().lineSpacing());
@@ -93,6 +102,7 @@ UserDialog::UserDialog(Project project, std::size_t index, QWidget *parent)
         connect(edit, &QLineEdit::textChanged, this, &UserDialog::validateInput);
     for (QComboBox *choice : access_.values() + QList{authentication_})
         connect(choice, &QComboBox::currentIndexChanged, this, &UserDialog::validateInput);
+    connect(addNetworks_, &QCheckBox::toggled, this, &UserDialog::validateInput);
     connect(limit_, &QSpinBox::valueChanged, this, &UserDialog::validateInput);
     connect(settings_, &QPlainTextEdit::textChanged, this, &UserDialog::validateInput);
     const auto fit = [this] { resize(560, std::min(sizeHint().height(), screenRoom(*this).height())); };
@@ -168,16 +178,42 @@ DatabaseUser UserDialog::user() const
     return user;
 }
 
+QStringList UserDialog::outsideNetworks() const
+{
+    QStringList outside;
+    for (const QString &text : FieldBindings::wordsOf(networks_->text())) {
+        const std::optional<IpNetwork> network = parseNetworkOrAddress(text);
+        const auto admits = [&](const QString &client) {
+            const std::optional<IpNetwork> clients = parseIpNetwork(client);
+            return network && clients && includesNetwork(*clients, *network);
+        };
+        if (network && network->base() == network->address
+            && std::ranges::none_of(project_.postgres.clientNetworks, admits))
+            outside << QStringLiteral("%1/%2").arg(network->address.toString()).arg(network->prefix);
+    }
+    return outside;
+}
+
+QStringList UserDialog::addedNetworks() const
+{
+    return addNetworks_->isChecked() ? outsideNetworks() : QStringList();
+}
+
 void UserDialog::validateInput()
 {
     const DatabaseUser entered = user();
     project_.postgres.users.at(index_) = entered;
-    const std::vector<Finding> findings = validate(project_);
+    addNetworks_->setEnabled(!outsideNetworks().isEmpty());
+    Project changed = project_;
+    changed.postgres.clientNetworks += addedNetworks();
+    const std::vector<Finding> findings = validate(changed);
     const auto first = std::ranges::find_if(findings, [this](const Finding &finding) {
         return finding.field.startsWith(QStringLiteral("postgres.users[%1]").arg(index_));
     });
     const bool isFound = first != findings.end();
     accept_->setEnabled(!isFound || first->severity != Severity::Problem);
+    state_->setState(accept_->isEnabled() ? State::Warning : State::Problem);
+    state_->setVisible(isFound && !entered.name.isEmpty());
     if (entered.name.isEmpty())
         message_->setText(tr("Access covers the present and future tables of a database."));
     else if (isFound)

@@ -1,14 +1,16 @@
-#include "ui/wizard/users/user_table.h"
+#include "ui/pages/databases/user_table.h"
 
 #include "core/base/moment.h"
 #include "core/project/access/users.h"
 #include "core/project/required_secrets.h"
 #include "core/secrets/generate.h"
+#include "core/workflow/users/unmanaged.h"
 #include "ui/document/connection_dialog.h"
+#include "ui/pages/databases/user_dialog.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/empty_text.h"
-#include "ui/widgets/glyph.h"
-#include "ui/wizard/users/user_dialog.h"
+#include "ui/widgets/state.h"
 
 #include <QHeaderView>
 #include <QMessageBox>
@@ -29,17 +31,20 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
       edit_(new QPushButton(tr("Edit…"))),
       remove_(new QPushButton(tr("Remove"))),
       rotate_(new QPushButton),
-      connect_(new QPushButton(tr("Connect…")))
+      connect_(new QPushButton(tr("Connect…"))),
+      adopt_(new QPushButton(tr("Add to the project")))
 {
     table_->setHeaderLabels({tr("User"), tr("Access"), tr("From"), tr("Login"), tr("Sessions")});
     table_->setAccessibleName(tr("Users"));
+    table_->setItemDelegate(new CellDelegate(table_));
+    adopt_->setObjectName(QStringLiteral("adoptLogin"));
     table_->setRootIsDecorated(false);
     table_->setUniformRowHeights(true);
     table_->header()->setSectionResizeMode(QHeaderView::ResizeToContents);
     new EmptyText(table_, tr("The project has no database with an owner, and no user."));
-    remove_->setToolTip(tr("Takes the user's access away at the next deployment. Howdah never drops a role."));
+    remove_->setToolTip(tr("Takes the user's access away. Howdah never drops a role."));
     auto *buttons = new QHBoxLayout;
-    for (QPushButton *button : {add_, edit_, remove_, rotate_, connect_})
+    for (QPushButton *button : {add_, edit_, remove_, rotate_, connect_, adopt_})
         buttons->addWidget(button);
     buttons->addStretch(1);
     auto *layout = new QVBoxLayout(this);
@@ -59,6 +64,7 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
         workspace_.document.edit(tr("Remove a user"), {}, [row = table_->currentIndex().row()](Project &project) {
             project.postgres.users.erase(project.postgres.users.begin() + row);
         });
+        Q_EMIT applyRequested();
     });
     connect(rotate_, &QPushButton::clicked, this, [this] {
         if (const DatabaseUser user = *selected(); user.rotating)
@@ -68,6 +74,7 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
     });
     connect(connect_, &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this, selected()->name))->open(); });
+    connect(adopt_, &QPushButton::clicked, this, [this] { Q_EMIT adoptionRequested(table_->currentItem()->text(0)); });
     connect(table_, &QTreeWidget::currentItemChanged, this, &UserTable::updateButtons);
     connect(&workspace.document, &ProjectDocument::changed, this, &UserTable::fill);
     connect(&live, &LiveAccess::changed, this, &UserTable::fill);
@@ -115,33 +122,67 @@ QStringList UserTable::cellsOf(const DatabaseUser &user) const
             sessions};
 }
 
+QList<QStringList> UserTable::otherRoles() const
+{
+    const std::optional<LiveAccess::Reading> &reading = live_.reading();
+    if (!reading || !reading->report.logins)
+        return {};
+    QList<QStringList> rows;
+    for (const QString &name : rolesOutside(workspace_.document.project(), reading->report)) {
+        const LoginState state = reading->report.logins->value(name);
+        rows << QStringList{name, tr("not in the project"), QStringLiteral("–"),
+                            !state.canLogIn     ? tr("cannot log in")
+                            : state.canBePooled ? name
+                                                : tr("superuser or replication"),
+                            QString::number(sessionCount(reading->report, name))};
+    }
+    return rows;
+}
+
+bool UserTable::isAdoptable() const
+{
+    const std::optional<LiveAccess::Reading> &reading = live_.reading();
+    const QTreeWidgetItem *current = table_->currentItem();
+    return reading && current != nullptr
+           && std::ranges::any_of(
+               unmanagedIn(workspace_.document.project(), reading->report),
+               [&](const Unmanaged &item) { return item.owner.isEmpty() && item.name == current->text(0); });
+}
+
 void UserTable::fill()
 {
     if (!isVisible())
         return;
-    const std::vector<DatabaseUser> &users = rows_ = usersAndOwners(workspace_.document.project());
+    rows_ = usersAndOwners(workspace_.document.project());
+    QList<QStringList> rows;
+    for (const DatabaseUser &user : rows_)
+        rows << cellsOf(user);
+    rows += otherRoles();
     const std::vector<Finding> findings = workspace_.document.openFindings();
-    while (table_->topLevelItemCount() > std::ssize(users))
+    while (table_->topLevelItemCount() > rows.size())
         delete table_->takeTopLevelItem(table_->topLevelItemCount() - 1);
-    for (int row = 0; row < std::ssize(users); ++row) {
+    for (int row = 0; row < rows.size(); ++row) {
         QTreeWidgetItem *item =
             row < table_->topLevelItemCount() ? table_->topLevelItem(row) : new QTreeWidgetItem(table_);
-        const QStringList cells = cellsOf(users[static_cast<std::size_t>(row)]);
-        for (int column = 0; column < cells.size(); ++column)
-            item->setText(column, cells[column]);
+        for (int column = 0; column < rows[row].size(); ++column) {
+            item->setText(column, rows[row][column]);
+            item->setData(column, MutedRole, row >= std::ssize(rows_));
+        }
         const auto finding =
             std::ranges::find_if(findings, [path = QStringLiteral("postgres.users[%1]").arg(row)](const Finding &one) {
                 return one.field.startsWith(path);
             });
-        item->setIcon(0, finding == findings.end()
-                             ? QIcon()
-                             : stateIcon(finding->severity == Severity::Problem ? State::Problem : State::Warning));
+        item->setData(
+            0, StateRole,
+            finding == findings.end()
+                ? QVariant()
+                : QVariant::fromValue(finding->severity == Severity::Problem ? State::Problem : State::Warning));
     }
     if (table_->currentItem() == nullptr)
         table_->setCurrentItem(table_->topLevelItem(0));
     const int rowHeight = std::max(table_->sizeHintForRow(0), fontMetrics().height());
     table_->setFixedHeight(table_->header()->sizeHint().height()
-                           + rowHeight * (std::clamp(table_->topLevelItemCount(), 3, 12) + 1));
+                           + rowHeight * std::clamp(table_->topLevelItemCount(), 3, 12) + rowHeight / 2);
     updateButtons();
 }
 
@@ -154,6 +195,14 @@ void UserTable::updateButtons()
     for (QPushButton *button : {edit_, remove_})
         button->setEnabled(user != nullptr && !isOnlyOwner);
     connect_->setEnabled(user != nullptr);
+    const bool isOutside = user == nullptr && table_->currentItem() != nullptr;
+    for (QPushButton *button : {edit_, remove_, rotate_, connect_})
+        button->setVisible(!isOutside);
+    adopt_->setVisible(isOutside);
+    adopt_->setEnabled(isOutside && isAdoptable());
+    adopt_->setToolTip(adopt_->isEnabled()
+                           ? tr("The role keeps its password and its privileges.")
+                           : tr("Only an ordinary login can be added. An owner is added with its database."));
     const bool isRotating = user != nullptr && user->rotating;
     const bool hasPassword = user != nullptr && user->authentication == Authentication::Password;
     rotate_->setText(isRotating ? tr("Finish rotation…") : tr("Rotate password…"));
@@ -172,8 +221,10 @@ void UserTable::edit(std::size_t index)
         workspace_.document.edit(dialog->windowTitle(), {}, [&](Project &project) {
             project.postgres.users.resize(std::max(project.postgres.users.size(), index + 1));
             project.postgres.users[index] = dialog->user();
+            project.postgres.clientNetworks += dialog->addedNetworks();
         });
         table_->setCurrentItem(table_->topLevelItem(static_cast<int>(index)));
+        Q_EMIT applyRequested();
     });
     dialog->open();
 }
@@ -181,7 +232,7 @@ void UserTable::edit(std::size_t index)
 void UserTable::change(const QString &step, const DatabaseUser &user)
 {
     workspace_.document.edit(step, {}, [&](Project &project) { storeRotation(project, user); });
-    Q_EMIT reviewRequested();
+    Q_EMIT applyRequested();
 }
 
 void UserTable::askToRotate(const DatabaseUser &user)
@@ -191,11 +242,11 @@ void UserTable::askToRotate(const DatabaseUser &user)
                                      QMessageBox::Cancel, this);
     question->setTextFormat(Qt::PlainText);
     question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setInformativeText(
-        tr("1. Deploy. %1 keeps working, and %2 gets the same access.\n2. Give the applications the new connection "
-           "string, which Howdah then shows.\n3. Click “Finish rotation…” to disable %1.")
-            .arg(currentLogin(user), otherLogin(user)));
-    QPushButton *start = question->addButton(tr("&Enable and review"), QMessageBox::AcceptRole);
+    question->setInformativeText(tr("1. Apply the change. %1 keeps working, and %2 gets the same access.\n2. Give the "
+                                    "applications the new connection "
+                                    "string, which Howdah then shows.\n3. Click “Finish rotation…” to disable %1.")
+                                     .arg(currentLogin(user), otherLogin(user)));
+    QPushButton *start = question->addButton(tr("&Enable…"), QMessageBox::AcceptRole);
     connect(start, &QPushButton::clicked, this, [this, rotated = user]() mutable {
         if (!startRotation(rotated))
             return;
@@ -212,7 +263,7 @@ void UserTable::askToFinishRotation(const DatabaseUser &user)
                                      tr("Disable the old login %1?").arg(otherLogin(user)), QMessageBox::Cancel, this);
     question->setTextFormat(Qt::PlainText);
     question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *finish = question->addButton(tr("&Disable and review"), QMessageBox::AcceptRole);
+    QPushButton *finish = question->addButton(tr("&Disable…"), QMessageBox::AcceptRole);
     question->setDefaultButton(QMessageBox::Cancel);
     connect(&live_, &LiveAccess::changed, question, [this, question, finish, login = otherLogin(user)] {
         const std::optional<LiveAccess::Reading> &reading = live_.reading();

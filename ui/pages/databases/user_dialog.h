@@ -14,6 +14,8 @@ class QSpinBox;
 
 namespace howdah::ui {
 
+class StateIcon;
+
 /// "Read-only"; "No access" for "".
 [[nodiscard]] QString accessTitle(const QString &level);
 
@@ -26,10 +28,13 @@ public:
     UserDialog(Project project, std::size_t index, QWidget *parent = nullptr);
 
     [[nodiscard]] DatabaseUser user() const;
+    /// The user's networks that are to be added to the client networks.
+    [[nodiscard]] QStringList addedNetworks() const;
 
 private:
     QWidget *makeAccessRows(const DatabaseUser &user);
     QWidget *makeAdvancedRows(const DatabaseUser &user);
+    [[nodiscard]] QStringList outsideNetworks() const;
     void validateInput();
 
     Project project_;
@@ -41,7 +46,9 @@ private:
     QComboBox *authentication_;
     QSpinBox *limit_;
     QPlainTextEdit *settings_;
+    QCheckBox *addNetworks_;
     QCheckBox *adopt_;
+    StateIcon *state_;
     QLabel *message_;
     QPushButton *accept_;
 };

@@ -1,10 +1,14 @@
-#include "tests/unit/ui/wizard_users/scenes.h"
+#include "tests/unit/ui/pages/scenes.h"
 
 #include "core/workflow/users/reach.h"
 #include "tests/support/ui/form_checks.h"
-#include "ui/wizard/users/access_check.h"
-#include "ui/wizard/users/user_dialog.h"
-#include "ui/wizard/users/users_page.h"
+#include "tests/unit/plan/scenarios.h"
+#include "tests/unit/ui/wizard_review/compared.h"
+#include "ui/pages/apply_dialog.h"
+#include "ui/pages/databases/access_check.h"
+#include "ui/pages/databases/user_dialog.h"
+#include "ui/pages/databases/users_page.h"
+#include "ui/pages/parameters/parameters_page.h"
 
 #include <QLineEdit>
 
@@ -67,12 +71,37 @@ ui::LiveAccess::Reading sampleAccess(const Project &project)
     AccessReport report = expectedAccess(project, {});
     report.sessions = {{"web", "lb1", "10.2.0.31", "checkout", 3}, {"web_alt", "lb1", "10.2.0.32", "checkout", 17}};
     report.findings = {{"missing-privileges", "app", 7, {"public.cards", "public.salaries"}}};
-    report.owners = {{"crm", "sales"}};
+    report.owners = {{"app", "app"}, {"crm", "sales"}, {"hr", "hr"}, {"postgres", "postgres"}};
+    QMap<QString, LoginState> logins = report.logins.value_or(QMap<QString, LoginState>());
+    logins.insert({{"sales", {true, true, {}, {}}}, {"zabbix", {true, true, {}, {}}}, {"zed", {true, false, {}, {}}}});
+    report.logins = logins;
     return {report, {}, QDateTime::currentDateTime()};
 }
 
-std::vector<Scene> usersScenes()
+void compareAfter(ui::Workspace &workspace, const std::function<void(Project &)> &edit)
 {
+    static const ClusterFacts facts = converged(sampleProject()).facts;
+    workspace.document.edit("Change", {}, edit);
+    workspace.comparison.show(comparedWith(workspace, facts));
+}
+
+std::vector<Scene> pagesScenes()
+{
+    const Scene parameters{"parameters", [](std::shared_ptr<void> &keep) -> QWidget * {
+                               const std::shared_ptr<ui::Workspace> workspace = workspaceFor(brokenProject());
+                               keep = workspace;
+                               return new ui::ParametersPage(*workspace);
+                           }};
+    const Scene apply{"apply", [](std::shared_ptr<void> &keep) -> QWidget * {
+                          const std::shared_ptr<ui::Workspace> workspace = workspaceFor(sampleProject());
+                          keep = workspace;
+                          compareAfter(*workspace, [](Project &project) {
+                              project.postgres.parameters.insert("max_connections", "250");
+                          });
+                          auto *made = new ui::ApplyDialog(*workspace);
+                          made->setAttribute(Qt::WA_DeleteOnClose, false);
+                          return made;
+                      }};
     const auto dialog = [](const QString &name, std::size_t index) {
         return Scene{name, [index](std::shared_ptr<void> &) -> QWidget * {
                          auto *made = new ui::UserDialog(projectWithUsers(), index);
@@ -82,8 +111,11 @@ std::vector<Scene> usersScenes()
     };
     return {usersScene("users-empty", &sampleProject),
             usersScene("users-running", &projectWithUsers, &showRunningCluster),
-            usersScene("users-advanced", &projectWithUsers, &showAdvancedSettings), dialog("users-add", 4),
-            dialog("users-edit", 1)};
+            usersScene("users-advanced", &projectWithUsers, &showAdvancedSettings),
+            dialog("users-add", 4),
+            dialog("users-edit", 1),
+            parameters,
+            apply};
 }
 
 } // namespace howdah::test

@@ -11,6 +11,7 @@ class QVBoxLayout;
 
 namespace howdah::ui {
 
+class DatabasesField;
 class FieldBindings;
 class LiveAccess;
 
@@ -22,7 +23,7 @@ public:
     explicit UsersPage(Workspace &workspace, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    void reviewRequested();
+    void applyRequested();                        ///< after a change that is complete, such as a new user
     void repairRequested(const QString &subject); ///< a role or a database
 
 protected:
@@ -33,11 +34,12 @@ private:
     void addRuleFields(Form *form);
     void showMessages();
     void showLiveState();
-    void showUnmanaged(const AccessReport &report);
+    void adopt(const QString &name, bool isDatabase);
 
     Workspace &workspace_;
     FieldBindings *bindings_;
     LiveAccess *live_;
+    DatabasesField *databases_;
     QLabel *status_;
     QPushButton *refresh_;
     QVBoxLayout *findings_;

@@ -1,11 +1,15 @@
-#include "ui/wizard/postgres/parameters_card.h"
+#include "ui/pages/parameters/parameters_page.h"
 
-#include "ui/theme/fonts.h"
+#include "ui/document/field_bindings.h"
+#include "ui/document/finding_messages.h"
+#include "ui/document/open_checks.h"
+#include "ui/pages/parameters/parameter_model.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
+#include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/form.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/member_size.h"
-#include "ui/wizard/postgres/parameter_model.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
@@ -36,8 +40,8 @@ private:
 
 } // namespace
 
-ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
-    : QWidget(parent),
+ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
+    : Page({}, {}, parent),
       workspace_(workspace),
       model_(new ParameterModel(workspace, this)),
       filtered_(new ParameterFilter(*model_, this)),
@@ -45,8 +49,10 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
       filter_(new QLineEdit),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set value"))),
       reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Reset to computed"))),
-      table_(new QTableView)
+      table_(new QTableView),
+      messages_(new Form)
 {
+    setAccessibleName(tr("Parameters"));
     filtered_->setSourceModel(model_);
     filtered_->setFilterCaseSensitivity(Qt::CaseInsensitive);
     filtered_->setFilterKeyColumn(ParameterModel::Name);
@@ -63,13 +69,10 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     table_->verticalHeader()->setDefaultSectionSize(26);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    table_->horizontalHeader()->setSectionResizeMode(ParameterModel::Name, QHeaderView::Interactive);
-    table_->setColumnWidth(ParameterModel::Name, QFontMetrics(codeFont()).horizontalAdvance(QString(33, u'x')));
     for (const int narrow : {ParameterModel::Unit, ParameterModel::Restart})
         table_->horizontalHeader()->setSectionResizeMode(narrow, QHeaderView::ResizeToContents);
     table_->horizontalHeader()->setHighlightSections(false);
     table_->horizontalHeader()->setFixedHeight(28);
-    table_->setFixedHeight(28 + 10 * 26 + 2);
 
     filter_->setPlaceholderText(tr("Find or add a parameter"));
     filter_->setAccessibleName(tr("Find a parameter"));
@@ -78,36 +81,77 @@ ParametersCard::ParametersCard(Workspace &workspace, QWidget *parent)
     tools->addWidget(filter_, 1);
     tools->addWidget(add_);
     tools->addWidget(reset_);
-    auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addLayout(tools);
-    layout->addWidget(table_);
-    layout->addWidget(source_);
+    messages_->addWideField(QStringLiteral("postgres.parameters"), makeTuning());
+    body()->addLayout(tools);
+    body()->addWidget(table_, 1);
+    body()->addWidget(messages_);
+    setFocusProxy(filter_);
 
+    connect(table_, &QTableView::clicked, this, [this](const QModelIndex &index) {
+        if (index.column() == ParameterModel::Value)
+            table_->edit(index);
+    });
     connect(filter_, &QLineEdit::textChanged, this, [this](const QString &text) {
         filtered_->setFilterFixedString(text.trimmed());
         showCurrent();
     });
-    connect(filter_, &QLineEdit::returnPressed, this, &ParametersCard::add);
-    connect(add_, &QPushButton::clicked, this, &ParametersCard::add);
+    connect(filter_, &QLineEdit::returnPressed, this, &ParametersPage::add);
+    connect(add_, &QPushButton::clicked, this, &ParametersPage::add);
     connect(reset_, &QPushButton::clicked, this,
             [this] { model_->reset(filtered_->mapToSource(table_->currentIndex()).row()); });
-    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &ParametersCard::showCurrent);
-    connect(model_, &QAbstractItemModel::dataChanged, this, &ParametersCard::showCurrent);
-    connect(model_, &QAbstractItemModel::modelReset, this, &ParametersCard::showCurrent);
-    connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ParametersCard::showSource);
-    connect(&workspace_.document, &ProjectDocument::changed, this, &ParametersCard::showSource);
-    showSource();
+    connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &ParametersPage::showCurrent);
+    connect(model_, &QAbstractItemModel::dataChanged, this, &ParametersPage::showCurrent);
+    connect(model_, &QAbstractItemModel::modelReset, this, &ParametersPage::showCurrent);
+    const auto follow = [this] {
+        showSource();
+        showMessages();
+    };
+    connect(&workspace_.knowledge, &HostKnowledge::changed, this, follow);
+    connect(&workspace_.document, &ProjectDocument::changed, this, follow);
+    follow();
     showCurrent();
 }
 
-QWidget *ParametersCard::find(const QString &name)
+QWidget *ParametersPage::makeTuning()
 {
-    filter_->setText(name);
-    return filter_;
+    const auto field = QStringLiteral("postgres.tuning");
+    auto *tuning = new QComboBox;
+    tuning->addItem(tr("Scaled: also for hosts with many cores"), static_cast<int>(Tuning::Scaled));
+    tuning->addItem(tr("Basic: as in Howdah 0.9"), static_cast<int>(Tuning::Basic));
+    tuning->setAccessibleName(tr("Computed values"));
+    labelField(field, tuning->accessibleName(), accessibleName());
+    (new FieldBindings(workspace_.document, this))
+        ->bind(
+            tuning, field, tr("Change the computed parameters"),
+            [](auto &project) -> auto & { return project.postgres.tuning; });
+    auto *line = new QWidget;
+    auto *row = new QHBoxLayout(line);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(new QLabel(tuning->accessibleName()));
+    row->addWidget(tuning);
+    source_->setWordWrap(true);
+    row->addWidget(source_, 1);
+    return line;
 }
 
-void ParametersCard::showSource()
+void ParametersPage::find(const QString &name)
+{
+    filter_->setText(name);
+    filter_->setFocus();
+}
+
+void ParametersPage::showMessages()
+{
+    auto messages = messagesOf(workspace_.document.project(), findingsWithHosts(workspace_));
+    for (auto &[field, message] : messages) {
+        // The messages about all parameters appear together below the table.
+        if (const QString name = field.section(QLatin1Char('.'), 2); !message.text.contains(name))
+            message.text = QStringLiteral("%1: %2").arg(name, message.text);
+    }
+    static_cast<void>(messages_->setMessages(messages));
+}
+
+void ParametersPage::showSource()
 {
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
     if (!size) {
@@ -121,7 +165,7 @@ void ParametersCard::showSource()
             : tr("based on the smallest checked host (%1 of %n checked)", nullptr, size->members).arg(checked));
 }
 
-void ParametersCard::showCurrent()
+void ParametersPage::showCurrent()
 {
     const QString typed = filter_->text().trimmed();
     table_->setColumnHidden(ParameterModel::Running, !model_->hasRunningValues());
@@ -129,7 +173,7 @@ void ParametersCard::showCurrent()
     reset_->setEnabled(model_->hasOwn(filtered_->mapToSource(table_->currentIndex()).row()));
 }
 
-void ParametersCard::add()
+void ParametersPage::add()
 {
     // The one that is shown when the filter leaves one; else exactly what was typed.
     const QModelIndex only = filtered_->rowCount() == 1 ? filtered_->index(0, ParameterModel::Value) : QModelIndex();

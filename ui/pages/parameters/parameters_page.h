@@ -1,8 +1,7 @@
 #pragma once
 
 #include "ui/document/workspace.h"
-
-#include <QWidget>
+#include "ui/widgets/page.h"
 
 class QLabel;
 class QLineEdit;
@@ -12,21 +11,23 @@ class QTableView;
 
 namespace howdah::ui {
 
+class Form;
 class ParameterModel;
 
 /// The editor of PostgreSQL's parameters. It lists those that a deployment sets, and searches all.
-class ParametersCard final : public QWidget {
+class ParametersPage final : public Page {
     Q_OBJECT
 
 public:
-    explicit ParametersCard(Workspace &workspace, QWidget *parent = nullptr);
+    explicit ParametersPage(Workspace &workspace, QWidget *parent = nullptr);
 
-    /// Shows this one; returns what is to have the focus.
-    QWidget *find(const QString &name);
-    [[nodiscard]] QTableView *table() const { return table_; }
+    /// Puts the name into the search field, which gets the focus.
+    void find(const QString &name);
 
 private:
+    [[nodiscard]] QWidget *makeTuning();
     void showSource();
+    void showMessages();
     void showCurrent();
     void add();
 
@@ -38,6 +39,7 @@ private:
     QPushButton *add_;
     QPushButton *reset_;
     QTableView *table_;
+    Form *messages_;
 };
 
 } // namespace howdah::ui

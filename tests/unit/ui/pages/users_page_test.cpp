@@ -1,19 +1,20 @@
-#include "ui/wizard/users/users_page.h"
+#include "ui/pages/databases/users_page.h"
 
 #include "core/project/access/users.h"
 #include "tests/support/ui/form_checks.h"
 #include "tests/support/ui/scene_checks.h"
-#include "tests/unit/ui/wizard_users/scenes.h"
+#include "tests/unit/ui/pages/scenes.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/document/database_model.h"
-#include "ui/wizard/users/access_check.h"
-#include "ui/wizard/users/user_dialog.h"
+#include "ui/pages/databases/access_check.h"
+#include "ui/pages/databases/user_dialog.h"
 
+#include <QCheckBox>
 #include <QLineEdit>
-#include <QMenu>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QTableView>
 #include <QTreeWidget>
 
 namespace howdah::test {
@@ -47,7 +48,7 @@ protected:
 
 TEST(UsersScenes, FitAtBothSizesInBothThemes)
 {
-    EXPECT_EQ(checkScenes(usersScenes()).join('\n').toStdString(), "");
+    EXPECT_EQ(checkScenes(pagesScenes()).join('\n').toStdString(), "");
 }
 
 TEST(UsersScenes, ShowingThePageChangesNothing)
@@ -87,13 +88,13 @@ TEST_F(UsersPages, OpeningAUserKeepsAllOfItsSettings)
 
 TEST_F(UsersPages, ARotationCannotBeFinishedBeforeItsStartIsDeployed)
 {
-    const QSignalSpy review(&page_, &ui::UsersPage::reviewRequested);
+    const QSignalSpy review(&page_, &ui::UsersPage::applyRequested);
     select(1);
     QPushButton *rotate = buttonOf(page_, "Rotate password…");
     EXPECT_FALSE(rotate->isEnabled()) << "the cluster has not been read";
     showCluster(project());
     rotate->click();
-    buttonOf(*page_.findChild<QMessageBox *>(), "Enable and review")->click();
+    buttonOf(*page_.findChild<QMessageBox *>(), "Enable…")->click();
     EXPECT_EQ(enabledLogins(project().postgres.users[1]), (QStringList{"bi", "bi_alt"}));
     EXPECT_TRUE(workspace_->vault.has("user/bi_alt"));
     EXPECT_EQ(review.count(), 1);
@@ -108,7 +109,7 @@ TEST_F(UsersPages, AnOwnerIsRotatedLikeAUser)
     select(static_cast<int>(project().postgres.users.size()));
     EXPECT_FALSE(buttonOf(page_, "Remove")->isEnabled());
     buttonOf(page_, "Rotate password…")->click();
-    buttonOf(*page_.findChild<QMessageBox *>(), "Enable and review")->click();
+    buttonOf(*page_.findChild<QMessageBox *>(), "Enable…")->click();
     EXPECT_EQ(enabledLogins(project().postgres.users.back()), (QStringList{"app", "app_alt"}));
     EXPECT_FALSE(workspace_->document.hasProblems());
 }
@@ -116,9 +117,53 @@ TEST_F(UsersPages, AnOwnerIsRotatedLikeAUser)
 TEST_F(UsersPages, AMigratedDatabaseIsAddedWithoutANewPassword)
 {
     showCluster(project());
-    buttonOf(page_, "Add to the project")->menu()->actions().first()->trigger();
+    auto *table = page_.findChild<QTableView *>();
+    ASSERT_EQ(table->model()->rowCount(), 3);
+    table->setCurrentIndex(table->model()->index(2, 0));
+    page_.findChild<QPushButton *>("adoptDatabase")->click();
+    EXPECT_EQ(table->model()->rowCount(), 3);
     EXPECT_TRUE(project().postgres.databases.back() == (Database{"crm", "sales", {}}));
     EXPECT_TRUE(workspace_->vault.has("unknown/database-owner/sales"));
+}
+
+TEST_F(UsersPages, EveryOtherRoleIsListedAndAnOrdinaryLoginCanBeAdded)
+{
+    showCluster(project());
+    const int first = static_cast<int>(usersAndOwners(project()).size());
+    ASSERT_EQ(page_.findChild<QTreeWidget *>()->topLevelItemCount(), first + 3);
+    auto *adopt = page_.findChild<QPushButton *>("adoptLogin");
+    for (const int ownerOrSuperuser : {first, first + 2}) {
+        select(ownerOrSuperuser);
+        EXPECT_FALSE(adopt->isEnabled());
+    }
+    select(first + 1);
+    adopt->click();
+    EXPECT_TRUE(project().postgres.users.back() == (DatabaseUser{.name = "zabbix", .adopt = true}));
+}
+
+TEST_F(UsersPages, ADatabaseOfTheClusterKeepsItsNameAndOwner)
+{
+    showCluster(project());
+    auto *model = page_.findChild<ui::DatabaseModel *>();
+    const auto isEditable = [&](int row, int column) {
+        return model->index(row, column).flags().testFlag(Qt::ItemIsEditable);
+    };
+    EXPECT_FALSE(isEditable(0, ui::DatabaseModel::Name) || isEditable(0, ui::DatabaseModel::Owner));
+    EXPECT_TRUE(isEditable(0, ui::DatabaseModel::Extensions));
+    EXPECT_TRUE(isEditable(model->add(), ui::DatabaseModel::Name));
+}
+
+TEST_F(UsersPages, ANetworkOutsideTheClientNetworksIsAddedInPlace)
+{
+    buttonOf(page_, "Add user…")->click();
+    auto *dialog = page_.findChild<ui::UserDialog *>();
+    dialog->findChildren<QLineEdit *>().at(0)->setText("audit");
+    dialog->findChildren<QLineEdit *>().at(1)->setText("10.2.7.0/24, 10.9.0.7");
+    EXPECT_FALSE(buttonOf(*dialog, "Add")->isEnabled());
+    dialog->findChild<QCheckBox *>("addNetworks")->setChecked(true);
+    buttonOf(*dialog, "Add")->click();
+    EXPECT_EQ(project().postgres.clientNetworks, (QStringList{"10.2.0.0/16", "10.9.0.7/32"}));
+    EXPECT_FALSE(workspace_->document.hasProblems());
 }
 
 TEST_F(UsersPages, FinishingShowsWhoStillUsesTheOldLogin)
@@ -126,7 +171,7 @@ TEST_F(UsersPages, FinishingShowsWhoStillUsesTheOldLogin)
     showCluster(project());
     buttonOf(page_, "Finish rotation…")->click();
     const auto *question = page_.findChild<QMessageBox *>();
-    QPushButton *finish = buttonOf(*question, "Disable and review");
+    QPushButton *finish = buttonOf(*question, "Disable…");
     EXPECT_FALSE(finish->isEnabled()) << "the sessions are read again";
     showCluster(project());
     EXPECT_TRUE(question->informativeText().contains("10.2.0.31"));

@@ -1,6 +1,6 @@
 #pragma once
 
-#include "ui/wizard/users/live_access.h"
+#include "ui/pages/databases/live_access.h"
 
 #include <QWidget>
 
@@ -9,7 +9,7 @@ class QTreeWidget;
 
 namespace howdah::ui {
 
-/// The project's users and owners with their sessions, and the buttons that edit them.
+/// The project's users and owners, the other roles of the cluster, their sessions, and the buttons that edit them.
 class UserTable final : public QWidget {
     Q_OBJECT
 
@@ -17,7 +17,8 @@ public:
     UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    void reviewRequested();
+    void applyRequested();
+    void adoptionRequested(const QString &login);
 
 protected:
     void showEvent(QShowEvent *event) override;
@@ -26,6 +27,8 @@ private:
     [[nodiscard]] const DatabaseUser *selected() const;
     [[nodiscard]] bool canLogIn(const QString &login) const;
     [[nodiscard]] QStringList cellsOf(const DatabaseUser &user) const;
+    [[nodiscard]] QList<QStringList> otherRoles() const;
+    [[nodiscard]] bool isAdoptable() const;
     void fill();
     void updateButtons();
     void edit(std::size_t index);
@@ -42,6 +45,7 @@ private:
     QPushButton *remove_;
     QPushButton *rotate_;
     QPushButton *connect_;
+    QPushButton *adopt_;
 };
 
 } // namespace howdah::ui

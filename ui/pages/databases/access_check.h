@@ -1,7 +1,7 @@
 #pragma once
 
 #include "core/workflow/users/reach.h"
-#include "ui/wizard/users/live_access.h"
+#include "ui/pages/databases/live_access.h"
 
 #include <QWidget>
 

@@ -1,11 +1,13 @@
 #pragma once
 
 #include "tests/support/ui/scene.h"
-#include "ui/wizard/users/live_access.h"
+#include "ui/pages/databases/live_access.h"
 
 namespace howdah::test {
 
-[[nodiscard]] std::vector<Scene> usersScenes();
+[[nodiscard]] std::vector<Scene> pagesScenes();
+/// Edits the project, and compares it with a cluster that has the project from before.
+void compareAfter(ui::Workspace &workspace, const std::function<void(Project &)> &edit);
 /// With a pooler, and the users web (in a rotation), bi, flyway and jane.doe.
 [[nodiscard]] Project projectWithUsers();
 /// As if the project were deployed, and the old login of web still in use.

@@ -1,4 +1,4 @@
-#include "ui/wizard/users/access_check.h"
+#include "ui/pages/databases/access_check.h"
 
 #include "core/project/network_address.h"
 #include "ui/widgets/card.h"

@@ -1,4 +1,4 @@
-#include "ui/wizard/users/users_page.h"
+#include "ui/pages/databases/users_page.h"
 
 #include "core/base/moment.h"
 #include "core/project/file/customized_keys.h"
@@ -6,14 +6,13 @@
 #include "ui/document/databases_field.h"
 #include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
+#include "ui/pages/databases/access_check.h"
+#include "ui/pages/databases/ldap_fields.h"
+#include "ui/pages/databases/user_table.h"
 #include "ui/theme/fonts.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"
-#include "ui/wizard/users/access_check.h"
-#include "ui/wizard/users/ldap_fields.h"
-#include "ui/wizard/users/user_table.h"
 
-#include <QMenu>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -37,28 +36,31 @@ QPlainTextEdit *rulesEditor(int lines)
 } // namespace
 
 UsersPage::UsersPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("Databases and users"), {}, parent),
+    : FormPage(tr("Databases"), {}, parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       live_(new LiveAccess(workspace, this)),
+      databases_(new DatabasesField(workspace.document)),
       status_(mutedLabel()),
       refresh_(new QPushButton(tr("Refresh"))),
       findings_(new QVBoxLayout),
       rules_(rulesEditor(12))
 {
-    Form *users = addForm(tr("Users"));
-    auto *table = new UserTable(workspace, *live_);
-    users->addWideField(QStringLiteral("postgres.users"), table);
-    users->addWide(makeLiveRows());
-
+    setTitle({}); // the tab has it
+    setAccessibleName(tr("Databases and users"));
     Form *databases = addForm(tr("Databases"));
-    databases->addWideField(QStringLiteral("postgres.databases"), new DatabasesField(workspace.document));
-    auto *isPrivate = new QCheckBox(tr("A database admits &only its owner and its users"));
+    databases->addWideField(QStringLiteral("postgres.databases"), databases_);
+    auto *isPrivate = new QCheckBox(tr("The project's databases admit &only their owners and users"));
     const auto privateField = QStringLiteral("postgres.private_databases");
     databases->addWideField(privateField, isPrivate);
     bindings_->bind(
         isPrivate, privateField, tr("Change who may connect"),
         [](auto &project) -> auto & { return project.postgres.privateDatabases; });
+
+    Form *users = addForm(tr("Users"));
+    auto *table = new UserTable(workspace, *live_);
+    users->addWideField(QStringLiteral("postgres.users"), table);
+    users->addWide(makeLiveRows());
 
     addRuleFields(advanced(tr("Access rules")));
     addLdapFields(advanced(QStringLiteral("LDAP")), workspace, *bindings_);
@@ -68,7 +70,9 @@ UsersPage::UsersPage(Workspace &workspace, QWidget *parent)
         if (isVisible())
             live_->read();
     };
-    connect(table, &UserTable::reviewRequested, this, &UsersPage::reviewRequested);
+    connect(table, &UserTable::applyRequested, this, &UsersPage::applyRequested);
+    connect(table, &UserTable::adoptionRequested, this, [this](const QString &login) { adopt(login, false); });
+    connect(databases_, &DatabasesField::adoptionRequested, this, [this](const QString &name) { adopt(name, true); });
     connect(refresh_, &QPushButton::clicked, live_, &LiveAccess::read);
     connect(&workspace.deployment, &Run::finished, this, readIfShown);
     connect(&workspace.operations, &Operations::ended, this, readIfShown);
@@ -156,34 +160,17 @@ void UsersPage::showLiveState()
     }
     if (report.findings.size() > shown)
         findings_->addWidget(mutedLabel(tr("%1 more not shown").arg(report.findings.size() - shown)));
-    showUnmanaged(report);
+    databases_->setCluster(access.when.isValid() && report.logins ? std::optional(report.owners) : std::nullopt);
 }
 
-void UsersPage::showUnmanaged(const AccessReport &report)
+void UsersPage::adopt(const QString &name, bool isDatabase)
 {
-    const std::vector<Unmanaged> items = unmanagedIn(workspace_.document.project(), report);
-    if (items.empty())
-        return;
-    auto *card = new InlineQuestion(Tone::Accent);
-    card->setHeadline(tr("Not in the project"));
-    auto *menu = new QMenu(card);
-    QStringList names;
-    for (const Unmanaged &item : items) {
-        names << (item.owner.isEmpty() ? tr("login %1") : tr("database %1")).arg(item.name);
-        menu->addAction(QString(names.last()).replace(u'&', QStringLiteral("&&")), this, [this, item] {
-            Secrets secrets = workspace_.vault.secrets();
-            keepOwnerPassword(workspace_.document.project(), item, secrets);
-            secrets.removeIf(
-                [&](const Secrets::iterator &one) { return workspace_.vault.secrets().contains(one.key()); });
-            workspace_.vault.set(secrets);
-            workspace_.document.edit(tr("Add to the project"), {},
-                                     [&](Project &project) { addToProject(project, item); });
-        });
-    }
-    card->setDetail(names.mid(0, 10).join(QStringLiteral(", "))
-                    + (names.size() > 10 ? QStringLiteral(", …") : QString()));
-    card->addButton(tr("Add to the project"))->setMenu(menu);
-    findings_->addWidget(card);
+    const Unmanaged item{name, isDatabase ? effectiveAccess(workspace_, *live_).report.owners.value(name) : QString()};
+    Secrets secrets = workspace_.vault.secrets();
+    keepOwnerPassword(workspace_.document.project(), item, secrets);
+    secrets.removeIf([&](const Secrets::iterator &one) { return workspace_.vault.secrets().contains(one.key()); });
+    workspace_.vault.set(secrets);
+    workspace_.document.edit(tr("Add to the project"), {}, [&](Project &project) { addToProject(project, item); });
 }
 
 } // namespace howdah::ui

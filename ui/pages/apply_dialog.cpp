@@ -1,0 +1,136 @@
+#include "ui/pages/apply_dialog.h"
+
+#include "core/cluster/operation/downtime.h"
+#include "ui/wizard/review/deploy_gate.h"
+
+#include <QCheckBox>
+#include <QPushButton>
+
+#include <algorithm>
+
+namespace howdah::ui {
+
+namespace {
+
+bool awaitsAcceptance(const GateItem &item)
+{
+    return !item.rule.isEmpty() && !item.accepted;
+}
+
+/// The first reason why the gate is closed, unless it is a warning that can be accepted in the dialog.
+std::optional<Error> refusalOfGate(const DeployGate &gate)
+{
+    const auto cause = std::ranges::find_if(gate.items, [](const GateItem &item) {
+        return item.state == State::Problem || item.state == State::NeedsYou || item.state == State::Unknown;
+    });
+    if (gate.open || cause == gate.items.end())
+        return std::nullopt;
+    return Error{ErrorKind::Blocked, cause->text, cause->detail, {}};
+}
+
+} // namespace
+
+ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
+    : WorkflowDialog(workspace, {tr("Apply changes"), QStringLiteral("deploy.md"), tr("&Apply")}, Source::Hosts,
+                     parent),
+      restart_(new QCheckBox),
+      accept_(new QPushButton(tr("Accept the &warnings")))
+{
+    restart_->setObjectName(QStringLiteral("restart"));
+    restart_->setChecked(true);
+    accept_->setObjectName(QStringLiteral("acceptWarnings"));
+    accept_->setAutoDefault(false);
+    accept_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    addConfirmation(restart_);
+    addConfirmation(accept_);
+    connect(addButton(tr("Open Re&view")), &QPushButton::clicked, this, [this] {
+        reject();
+        Q_EMIT reviewRequested();
+    });
+    connect(restart_, &QCheckBox::toggled, this, &ApplyDialog::refresh);
+    connect(accept_, &QPushButton::clicked, this, [&workspace] {
+        for (const GateItem &item : deployGate(workspace, QDateTime::currentDateTimeUtc()).items) {
+            if (awaitsAcceptance(item))
+                workspace.document.acceptWarning(item.rule, true);
+        }
+    });
+    connect(&workspace.document, &ProjectDocument::changed, this, &ApplyDialog::refresh);
+    connect(&workspace.vault, &SecretVault::statusChanged, this, &ApplyDialog::refresh);
+    connect(&workspace.comparison, &Comparison::runningChanged, this, &ApplyDialog::showComparison);
+    connect(&workspace.comparison, &Comparison::changed, this, &ApplyDialog::showComparison);
+    showComparison();
+}
+
+void ApplyDialog::replan()
+{
+    Workspace &shared = workspace();
+    if (!shared.comparison.isRunning() && !shared.document.hasProblems() && shared.missingSecrets().isEmpty()
+        && shared.vault.status() == SecretVault::Status::Open) {
+        shared.comparison.clear();
+        shared.compare();
+    }
+}
+
+void ApplyDialog::showComparison()
+{
+    shown_ = workspace().comparison.isRunning() ? nullptr : workspace().comparison.latest();
+    if (shown_ && (!shown_->isComplete() || workspace().hasChangedDesignSince(shown_->project)))
+        shown_.reset();
+    summary_ = shown_ ? summarizePlan(shown_->project, shown_->facts, shown_->plan) : PlanSummary();
+    setPlan(shown_ ? std::optional(*shown_) : std::nullopt);
+}
+
+bool ApplyDialog::restarts() const
+{
+    return restart_->isChecked() && !summary_.awaitRestart.isEmpty();
+}
+
+void ApplyDialog::describe(OperationPreview &preview)
+{
+    const DeployGate gate = deployGate(workspace(), QDateTime::currentDateTimeUtc());
+    const bool isWaiting =
+        workspace().comparison.isRunning() || workspace().vault.status() == SecretVault::Status::Busy;
+    if (isWaiting)
+        preview.status = tr("Comparing the project with the hosts…");
+    else if (!preview.refusal && !preview.forecast)
+        preview.refusal = refusalOfGate(gate);
+    if (!gate.open && !preview.refusal)
+        preview.obstacle = gate.reason;
+    if (preview.forecast)
+        describePlan(preview, gate);
+    accept_->setVisible(preview.forecast && std::ranges::any_of(gate.items, awaitsAcceptance));
+    restart_->setVisible(preview.forecast && !summary_.awaitRestart.isEmpty());
+    restart_->setText(tr("&Restart the members afterward, one at a time"));
+    actionButton()->setText(restarts() ? tr("&Apply and restart") : tr("&Apply"));
+}
+
+void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate) const
+{
+    if (!preview.forecast || !shown_)
+        return;
+    OperationForecast &forecast = *preview.forecast;
+    forecast.danger = std::max(1, forecast.danger);
+    QStringList downtime = summary_.interrupts ? summary_.downtime : QStringList();
+    if (restarts())
+        downtime << writesStopDuringRestart(clusterStatus(shown_->project, shown_->facts));
+    forecast.downtime = downtime.join(QStringLiteral("; "));
+    for (const Reduction &reduction : summary_.reductions)
+        forecast.warnings << reduction.text;
+    for (const howdah::Step &step : shown_->plan.steps)
+        preview.steps << step.host + QStringLiteral(": ") + step.title;
+    for (const PlanWarning &warning : planNotes(shown_->plan))
+        forecast.warnings << warning.text;
+    for (const GateItem &item : gate.items) {
+        if (awaitsAcceptance(item))
+            forecast.warnings << item.text;
+    }
+    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')}, {tr("Restarts"), summary_.restarts.join(u'\n')}};
+}
+
+Run *ApplyDialog::start(ComparedPlan /*plan*/, const Consent &consent)
+{
+    Q_EMIT agreed(shown_, consent, restarts());
+    return nullptr;
+}
+
+} // namespace howdah::ui

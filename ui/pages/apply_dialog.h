@@ -1,0 +1,40 @@
+#pragma once
+
+#include "core/plan/summary/plan_summary.h"
+#include "ui/monitor/operations/workflow_dialog.h"
+
+class QCheckBox;
+
+namespace howdah::ui {
+
+struct DeployGate;
+
+/// A short Review of the changes to a running cluster. It shows the window's comparison, under the same conditions as the Review page.
+class ApplyDialog final : public WorkflowDialog {
+    Q_OBJECT
+
+public:
+    explicit ApplyDialog(Workspace &workspace, QWidget *parent = nullptr);
+
+    void replan() override;
+
+Q_SIGNALS:
+    /// `restart`: the members that then have a pending restart are to be restarted.
+    void agreed(std::shared_ptr<const howdah::ui::ComparedPlan> plan, const howdah::Consent &consent, bool restart);
+    void reviewRequested();
+
+private:
+    void showComparison();
+    void describe(OperationPreview &preview) override;
+    void describePlan(OperationPreview &preview, const DeployGate &gate) const;
+    Run *start(ComparedPlan plan, const Consent &consent) override;
+    [[nodiscard]] const Project &project() const override { return workspace().document.project(); }
+    [[nodiscard]] bool restarts() const;
+
+    std::shared_ptr<const ComparedPlan> shown_;
+    PlanSummary summary_; ///< of shown_
+    QCheckBox *restart_;
+    QPushButton *accept_;
+};
+
+} // namespace howdah::ui

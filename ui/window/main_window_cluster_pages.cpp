@@ -1,0 +1,96 @@
+// The pages Databases and Parameters, and how their changes are applied.
+
+#include "ui/window/main_window.h"
+
+#include "ui/monitor/maintenance/repair_access_dialog.h"
+#include "ui/monitor/monitor_actions.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/pages/apply_dialog.h"
+#include "ui/pages/databases/users_page.h"
+#include "ui/pages/parameters/parameters_page.h"
+#include "ui/window/changes_bar.h"
+#include "ui/window/flows/deploy_flow.h"
+#include "ui/window/flows/new_logins.h"
+#include "ui/window/flows/restart_flow.h"
+#include "ui/window/mode_bar.h"
+#include "ui/window/notice_area.h"
+#include "ui/wizard/setup_view.h"
+
+#include <QStackedWidget>
+#include <QTabWidget>
+
+namespace howdah::ui {
+
+void MainWindow::makeClusterPages()
+{
+    auto *users = new UsersPage(*workspace_);
+    databases_ = new QTabWidget;
+    databases_->setDocumentMode(true);
+    databases_->addTab(users, users->accessibleName());
+    stack_->addWidget(databases_);
+    setup_->setPage(Step::Databases, users);
+    auto *parameters = new ParametersPage(*workspace_);
+    stack_->addWidget(parameters);
+    setup_->setPage(Step::Parameters, parameters);
+
+    connect(setup_, &SetupView::pageRequested, this, [this](Step step) {
+        if (step == Step::Databases)
+            databases_->setCurrentIndex(0);
+        modeBar_->setMode(step == Step::Databases    ? databasesMode
+                          : step == Step::Parameters ? parametersMode
+                                                     : setUpMode);
+    });
+    // Howdah does not deploy to a cluster that it has not set up.
+    connect(&workspace_->document, &ProjectDocument::changed, this, [this] {
+        const bool isForeign = workspace_->document.project().isForeign();
+        modeBar_->setModeVisible(parametersMode, !isForeign);
+        databases_->setTabVisible(0, !isForeign);
+    });
+    const MonitorActions &actions = monitor_->actions();
+    connect(&actions, &MonitorActions::usersRequested, this, [this] { goTo(Step::Databases); });
+    connect(&actions, &MonitorActions::parametersRequested, this, [this, parameters] {
+        goTo(Step::Parameters);
+        parameters->find({});
+    });
+    connect(users, &UsersPage::repairRequested, this, [this](const QString &subject) {
+        auto *dialog = new RepairAccessDialog(*workspace_, subject, this);
+        dialog->open();
+        dialog->replan();
+    });
+    // Queued, so that the dialog of the change has closed.
+    connect(users, &UsersPage::applyRequested, this, &MainWindow::applyChanges, Qt::QueuedConnection);
+    connect(changes_, &ChangesBar::applyRequested, this, &MainWindow::applyChanges);
+
+    restart_ = new RestartFlow(*workspace_, this);
+    connect(restart_, &RestartFlow::dialogRequested, &actions, &MonitorActions::restartAll);
+    connect(restart_, &RestartFlow::refused, notices_, &NoticeArea::showError);
+    connect(&workspace_->deployment, &Run::finished, this, [this] { announceNewLogins(*workspace_, *notices_); });
+}
+
+bool MainWindow::showsClusterPage() const
+{
+    return stack_->currentWidget() == databases_ || stack_->currentWidget() == setup_->page(Step::Parameters);
+}
+
+/// Before the first deployment, the changes stay in the project until Review.
+void MainWindow::applyChanges()
+{
+    if (!workspace_->hasServed())
+        return;
+    auto *dialog = new ApplyDialog(*workspace_, centralWidget());
+    connect(dialog, &ApplyDialog::agreed, this, &MainWindow::deploy);
+    connect(dialog, &ApplyDialog::reviewRequested, this, [this] { goTo(Step::Review); });
+    dialog->open();
+    dialog->replan();
+}
+
+void MainWindow::deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart)
+{
+    saveBeforeDeploy([this, compared, consent, restart] {
+        flow_->deploy(compared, consent);
+        if (restart && workspace_->deployment.isRunning())
+            restart_->restartAfterDeployment();
+    });
+}
+
+} // namespace howdah::ui
