@@ -11,6 +11,7 @@
 #include "app/howdahctl/commands/pull_command.h"
 #include "app/howdahctl/commands/removal_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
+#include "app/howdahctl/commands/tables_command.h"
 #include "app/howdahctl/commands/upgrade/upgrade_command.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/output/json_result.h"
@@ -246,6 +247,7 @@ int main(int argc, char **argv)
     activity->add_flag("--idle", activityOptions.idle, "Include idle sessions")->excludes("--queries");
     activity->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     activity->callback([&] { code = runActivity(common, activityOptions); });
+    addTablesCommand(app, arguments, common, code);
 
     int days = 90;
     CLI::App *audit = app.add_subcommand("report", "Print an audit report as a single HTML page (changes nothing)");
