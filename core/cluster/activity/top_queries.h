@@ -25,7 +25,7 @@ struct KnownQuery {
 
 struct TopQueries {
     std::vector<KnownQuery> queries; ///< which took most time first
-    int known = 0;                   ///< to the server
+    int known = 0;                   ///< to the server, without those of Howdah and the cluster's services
 };
 
 /// One look: 50 queries, through one of 20 databases at most, however many there are of both.

@@ -3,6 +3,8 @@
 # core/programs/howdah/server/settings.py has the same ones.
 session_options='-c role=none -c statement_timeout=0 -c lock_timeout=0 -c idle_in_transaction_session_timeout=0 -c temp_file_limit=-1'
 session_options="$session_options -c default_transaction_read_only=off -c default_transaction_isolation=read\\ committed"
+# Keeps these statements out of Top queries. A server that has not loaded the module accepts the parameter too.
+session_options="$session_options -c pg_stat_statements.track=none"
 
 # SOCKET-DIRECTORY PORT: exports PGOPTIONS. A server rejects a parameter that it does not know, so this reads its version from the data disk.
 maintenance_session() {

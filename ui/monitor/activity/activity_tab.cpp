@@ -248,7 +248,9 @@ void ActivityTab::showActivity(const Activity &activity)
 void ActivityTab::showQueries(const TopQueries &top)
 {
     queries_->setQueries(top.queries);
-    showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset").arg(top.queries.size()).arg(top.known));
+    showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset, without those of Howdah and Patroni")
+                 .arg(top.queries.size())
+                 .arg(top.known));
 }
 
 void ActivityTab::showRead(const QString &counts)

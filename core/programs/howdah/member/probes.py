@@ -25,7 +25,7 @@ DISK_ERRORS = (errno.EIO, errno.EROFS, errno.ESTALE, errno.EUCLEAN)
 SESSION_OPTIONS = (
     "-c search_path=pg_catalog -c statement_timeout=0 -c idle_session_timeout=0 -c jit=off -c log_statement=none "
     "-c role=none -c lock_timeout=0 -c log_min_duration_statement=-1 -c default_transaction_read_only=off "
-    r"-c default_transaction_isolation=read\ committed"
+    r"-c default_transaction_isolation=read\ committed -c pg_stat_statements.track=none"
 )
 ACTIVITY_SQL = """
 SELECT json_build_object('standby', pg_is_in_recovery(),

@@ -49,4 +49,6 @@ def lock_settings(directory: str, control_data: str) -> Dict[str, str]:
 def session_options(version: int, is_superuser: bool = True, **more: str) -> str:
     """For PGOPTIONS."""
     settings = dict(SESSION, **({"transaction_timeout": "0"} if version >= 17 else {}), **more)
+    if is_superuser:
+        settings["pg_stat_statements.track"] = "none"
     return " ".join("-c %s=%s" % pair for pair in settings.items() if is_superuser or pair[0] != "temp_file_limit")

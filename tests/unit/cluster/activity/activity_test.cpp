@@ -1,6 +1,7 @@
 #include "core/cluster/activity/activity.h"
 
 #include "core/cluster/activity/top_queries.h"
+#include "tests/unit/cluster/temporary_postgres.h"
 
 #include <gtest/gtest.h>
 
@@ -93,6 +94,31 @@ TEST(TopQueries, HaveTheirShareOfAllAndNoPasswords)
     EXPECT_EQ(top->queries.at(0).share, 0.25);
     EXPECT_EQ(top->queries.at(0).meanMilliseconds(), 25);
     EXPECT_FALSE(top->queries.at(0).query.contains("hunter2"));
+}
+
+TEST(TopQueries, OmitHowdahAndTheStackButNotTheSuperuser)
+{
+    TemporaryPostgres server("shared_preload_libraries = pg_stat_statements\npg_stat_statements.track_utility = off");
+    server.sql(
+        R"(CREATE EXTENSION pg_stat_statements; CREATE ROLE howdah_pooler;
+        SELECT CASE WHEN pg_catalog.pg_is_in_recovery() THEN 0 ELSE 1 END;
+        SELECT pg_catalog.pg_postmaster_start_time(), CASE WHEN pg_catalog.pg_is_in_recovery() THEN 0 ELSE 1 END;
+        SELECT slot_name, slot_type, xmin, plugin FROM pg_catalog.pg_replication_slots WHERE NOT temporary;
+        SELECT slot_name, slot_type, xmin FROM pg_replication_slots;
+        SELECT pg_is_in_recovery(), now();
+        SET ROLE howdah_pooler; SELECT current_date;)");
+    Project project;
+    project.packages.repository.binDir = TemporaryPostgres::binDir;
+    EXPECT_EQ(server.run(activityCommand(project, false), {}, {})->status, 0);
+    const Result<TopQueries> top = parseTopQueries(server.run(topQueriesCommand(project), {}, {})->out);
+    ASSERT_TRUE(top) << describe(top.error()).toStdString();
+    QStringList queries;
+    for (const KnownQuery &query : top->queries)
+        queries << query.query;
+    queries.sort();
+    EXPECT_EQ(queries.join('|').toStdString(),
+              "SELECT pg_is_in_recovery(), now()|SELECT slot_name, slot_type, xmin FROM pg_replication_slots");
+    EXPECT_EQ(top->known, 2);
 }
 
 TEST(TopQueries, ThatCannotBeReadAreNotNone)
