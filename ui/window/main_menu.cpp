@@ -129,6 +129,8 @@ void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
     ofProject_ << clusters << setUp << monitor << backups;
     for (const auto &[page, key] : {std::pair(Step::Databases, Qt::Key_4), std::pair(Step::Parameters, Qt::Key_5)}) {
         QAction *action = add(menu, qPrintable(iconName(page)), title(page), QKeySequence(Qt::CTRL | key));
+        if (page == Step::Databases)
+            action->setShortcuts({action->shortcut(), QKeySequence(Qt::ALT | Qt::Key_9)});
         connect(action, &QAction::triggered, this, [this, chosen = page] { Q_EMIT stepChosen(chosen); });
         ofProject_ << action;
     }

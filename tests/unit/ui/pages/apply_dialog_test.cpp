@@ -77,7 +77,7 @@ TEST_F(ApplyDialogs, APlanForAnEarlierProjectIsNotApplied)
 
 TEST_F(ApplyDialogs, AWarningMustBeAcceptedFirst)
 {
-    change([](Project &project) { project.postgres.clientNetworks = {"0.0.0.0/0"}; });
+    setParameter("full_page_writes", "off");
     ASSERT_FALSE(workspace_->document.openFindings().empty());
     EXPECT_FALSE(dialog_->actionButton()->isEnabled());
     dialog_->findChild<QPushButton *>("acceptWarnings")->click();

@@ -66,8 +66,8 @@ TEST_F(MenusTest, EveryModeIsInTheViewMenu)
 {
     window_.begin(sampleProject());
     const auto *modes = window_.findChild<QTabBar *>();
-    ASSERT_EQ(modes->count(), 3);
-    for (int i : {2, 1, 0}) {
+    ASSERT_EQ(modes->count(), 5);
+    for (int i : {4, 3, 2, 1, 0}) {
         QAction *entry = action(modes->tabText(i));
         ASSERT_NE(entry, nullptr) << modes->tabText(i).toStdString();
         EXPECT_EQ(entry->shortcut(), QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i)));

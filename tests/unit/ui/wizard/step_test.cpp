@@ -41,7 +41,7 @@ TEST(Step, EveryFindingHasAPage)
     EXPECT_EQ(ui::stepOf("hosts[1].devices"), WizardStep::Disks);
     EXPECT_EQ(ui::stepOf("disks.mount_points"), WizardStep::Disks);
     EXPECT_EQ(ui::stepOf("cluster"), WizardStep::Hosts);
-    EXPECT_EQ(ui::stepOf("postgres.parameters.shared_buffers"), WizardStep::Postgres);
+    EXPECT_EQ(ui::stepOf("postgres.parameters.shared_buffers"), WizardStep::Parameters);
     EXPECT_EQ(ui::stepOf("postgres.port"), WizardStep::Network);
     EXPECT_EQ(ui::stepOf("backup.s3.bucket"), WizardStep::Backups);
     EXPECT_EQ(ui::stepOf("haproxy.stats_bind"), WizardStep::Network);
@@ -53,7 +53,7 @@ TEST(Step, EveryFindingHasAPage)
 TEST(Step, AnEmptyProjectWaits)
 {
     const auto workspace = workspaceFor(newProject());
-    for (const WizardStep step : ui::allSteps)
+    for (const WizardStep step : ui::wizardSteps)
         EXPECT_EQ(ui::statusOf(step, *workspace).state, State::Waiting) << ui::title(step).toStdString();
 }
 
@@ -223,7 +223,7 @@ TEST(SetupView, ReportsOnlyVisitedStepsUntilReview)
     project.backup.retainDays = 0;
     const auto workspace = workspaceFor(project);
     ui::SetupView view(*workspace);
-    for (const WizardStep step : ui::allSteps)
+    for (const WizardStep step : ui::wizardSteps)
         EXPECT_EQ(railState(view, step), State::Waiting) << ui::title(step).toStdString();
     EXPECT_EQ(ui::overall(*workspace, {}).state, State::Waiting);
     view.goTo(WizardStep::Backups);
@@ -247,7 +247,7 @@ TEST(SetupView, BackAndNextStayInPlace)
     view.resize(1024, 600);
     view.show();
     QList<QRect> first;
-    for (const WizardStep step : ui::allSteps) {
+    for (const WizardStep step : ui::wizardSteps) {
         view.goTo(step);
         QCoreApplication::processEvents();
         QList<QRect> places;
@@ -288,7 +288,7 @@ TEST(SetupView, StepsAreGoneToInAnyOrder)
 {
     const auto workspace = workspaceFor(sampleProject());
     ui::SetupView view(*workspace);
-    for (const WizardStep step : ui::allSteps)
+    for (const WizardStep step : ui::wizardSteps)
         view.setPage(step, new QWidget);
     view.resize(1440, 800);
     view.show();
