@@ -1,6 +1,7 @@
 #include "app/howdahctl/own_usage.h"
 
 #include "app/howdahctl/arguments.h"
+#include "app/howdahctl/command_guide.h"
 
 #include "core/base/home_path.h"
 #include "core/project/file/project_file.h"
@@ -53,7 +54,7 @@ usage::Command usageOf(const CLI::App &app)
                            text(app.get_group())};
     for (const CLI::Option *option : app.get_options())
         (option->get_positional() ? command.places : command.options).push_back(argumentOf(*option));
-    for (const CLI::App *below : app.get_subcommands([](const CLI::App *) { return true; }))
+    for (const CLI::App *below : commandsInGuideOrder(app))
         command.commands.push_back(usageOf(*below));
     return command;
 }

@@ -1,5 +1,6 @@
 #include "core/import/file_form.h"
 
+#include "core/base/task_table.h"
 #include "core/import/ansible/references.h"
 #include "core/import/import_text.h"
 #include "core/import/patroni/member_list.h"
@@ -95,7 +96,7 @@ std::optional<Error> refusalOf(const YamlValue &document, const QString &name)
     const auto has = [&](const char *key) { return document.find(QLatin1String(key)) != nullptr; };
     if (has("howdah"))
         return errorAt(name, {}, ImportText::tr("the file is already a Howdah project file"),
-                       ImportText::tr("No import is needed. Run howdahctl check %1.").arg(name));
+                       advise(ImportText::tr("No import is needed. Run %1."), {taskCommand(TaskId::Check, name)}));
     if (has("apiVersion") && has("kind"))
         return errorAt(name, {}, ImportText::tr("Kubernetes manifests cannot be imported"),
                        ImportText::tr("Import a patroni.yml, or the output of `patronictl show-config` and `patronictl "

@@ -1,5 +1,6 @@
 #include "core/monitoring/export.h"
 
+#include "core/base/task_table.h"
 #include "core/monitoring/prometheus_files.h"
 #include "core/monitoring/prometheus_template.h"
 #include "core/project/tls_names.h"
@@ -43,11 +44,13 @@ Result<QStringList> exportMonitoring(const Project &project, const Secrets &secr
     if (project.security.tls) {
         const QByteArray certificate = secrets.value(QLatin1String(secret_name::authority)).reveal();
         if (certificate.isEmpty())
-            return fail(ErrorKind::Usage,
-                        MonitoringExportText::tr("the CA certificate of cluster %1 is not stored on this computer")
-                            .arg(project.cluster),
-                        MonitoringExportText::tr("deploy the cluster first, or fetch the secrets of a deployed cluster "
-                                                 "with howdahctl pull --with-secrets"));
+            return fail({ErrorKind::Usage,
+                         MonitoringExportText::tr("the CA certificate of cluster %1 is not stored on this computer")
+                             .arg(project.cluster),
+                         advise(MonitoringExportText::tr(
+                                    "deploy the cluster first, or fetch the secrets of a deployed cluster with %1"),
+                                {taskCommand(TaskId::Pull, "--with-secrets")}),
+                         {}});
         files.emplace_back(caFile, header + certificate);
     }
 

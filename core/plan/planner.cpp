@@ -1,6 +1,7 @@
 #include "core/plan/planner.h"
 
 #include "core/base/home_path.h"
+#include "core/base/task_table.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/plan/member_check/member_check_recipe.h"
@@ -69,12 +70,14 @@ void refuseMixedVersions(const PlanContext &context, PlanBuilder &builder)
                     .arg(member->name)
                     .arg(own),
                 context.initialized
-                    ? PlanText::tr(
-                        "set postgres.version to the cluster's version, and choose a package source that has it "
-                        "for every member, such as pgdg; or deploy a new cluster and move the databases with howdahctl "
-                        "migrate")
-                    : PlanText::tr("use the same OS release on all members, or set packages.source to pgdg and set "
-                                   "postgres.version")));
+                    ? advise(
+                        PlanText::tr(
+                            "set postgres.version to the cluster's version, and choose a package source that has it "
+                            "for every member, such as pgdg; or deploy a new cluster and move the databases with %1"),
+                        {taskCommand(TaskId::Migrate)})
+                    : Advice(
+                        PlanText::tr("use the same OS release on all members, or set packages.source to pgdg and set "
+                                     "postgres.version"))));
     }
 }
 
@@ -108,15 +111,16 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
             locales, [&](const QString &name) { return maySortDifferently(name, libc, expected.libc); });
         if (locale == locales.end() || !isNewMember(context, *member))
             continue;
-        builder.refuse(refusal(
-            "version-mismatch",
-            PlanText::tr("%1 has %2 and %3 has %4, which can sort locale %5 differently; after a "
-                         "switchover, index scans could miss existing rows")
-                .arg(model->name, expected.libc, member->name, libc, *locale),
-            context.initialized ? PlanText::tr("use the OS release of %1; to change the release, deploy a new "
-                                               "cluster and move the databases with howdahctl migrate")
-                                      .arg(model->name)
-                                : PlanText::tr("use the same OS release on all members, or set postgres.locale to C")));
+        builder.refuse(
+            refusal("version-mismatch",
+                    PlanText::tr("%1 has %2 and %3 has %4, which can sort locale %5 differently; after a "
+                                 "switchover, index scans could miss existing rows")
+                        .arg(model->name, expected.libc, member->name, libc, *locale),
+                    context.initialized
+                        ? advise(PlanText::tr("use the OS release of %1; to change the release, deploy a new cluster "
+                                              "and move the databases with %2"),
+                                 {model->name, taskCommand(TaskId::Migrate)})
+                        : Advice(PlanText::tr("use the same OS release on all members, or set postgres.locale to C"))));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "core/plan/upgrade_state.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/record/cluster_record.h"
 
@@ -48,10 +49,10 @@ UpgradeState UpgradeState::in(Phase other) const
     return state;
 }
 
-QString UpgradeState::command() const
+Advice UpgradeState::command() const
 {
-    return isRollback ? QStringLiteral("howdahctl upgrade PROJECT --rollback")
-                      : QStringLiteral("howdahctl upgrade PROJECT --to %1").arg(to);
+    return taskCommand(TaskId::Upgrade,
+                       isRollback ? QStringLiteral("PROJECT --rollback") : QStringLiteral("PROJECT --to %1").arg(to));
 }
 
 QString upgradeStateFile(const QString &cluster)
@@ -88,8 +89,9 @@ Result<std::optional<UpgradeState>> upgradeStateIn(const Project &project, const
             return fail(refusal(
                 "upgrade-unfinished",
                 PlanText::tr("%1 on %2, which records an unfinished major upgrade, is damaged").arg(path, host.key()),
-                PlanText::tr("Replace it with the file of another member. If none has one, remove it, and run "
-                             "howdahctl recover.")));
+                advise(
+                    PlanText::tr("Replace it with the file of another member. If none has one, remove it, and run %1."),
+                    {taskCommand(TaskId::Recover)})));
         states.insert(host.key(), *own);
     }
     if (states.isEmpty())
@@ -110,7 +112,7 @@ Error unfinishedUpgrade(const QString &cluster, const UpgradeState &state)
                         ? PlanText::tr("the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished")
                         : PlanText::tr("the upgrade of cluster %1 from PostgreSQL %2 to %3 has not finished"))
                        .arg(cluster, QString::number(state.from), QString::number(state.to)),
-                   PlanText::tr("Run %1 first (desktop app: Maintenance > Major upgrade).").arg(state.command()));
+                   advise(PlanText::tr("Run %1 first (desktop app: Maintenance > Major upgrade)."), {state.command()}));
 }
 
 std::optional<Error> refusalOfInterruptedUpgrade(const Project &project, const ClusterFacts &facts)

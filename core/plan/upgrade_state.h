@@ -29,7 +29,7 @@ struct UpgradeState {
 
     [[nodiscard]] UpgradeState in(Phase other) const;
     /// "howdahctl upgrade PROJECT --to 17"
-    [[nodiscard]] QString command() const;
+    [[nodiscard]] Advice command() const;
 };
 
 [[nodiscard]] QString upgradeStateFile(const QString &cluster);

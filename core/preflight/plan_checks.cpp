@@ -1,5 +1,6 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/postgres/other_servers.h"
 #include "core/platform/platform.h"
 #include "core/preflight/preflight_text.h"
@@ -58,9 +59,9 @@ void tellOwnPasswords(const PreflightInput &input, const Plan &wanted, Preflight
         if (!stored.isEmpty() && !password.isEmpty() && !opensRole(password, owner, stored))
             items.warning({}, "password",
                           PreflightText::tr("the password of role %1 does not match the stored secret").arg(owner),
-                          PreflightText::tr("store the current password as secret \"%1\", or set a new one by running "
-                                            "howdahctl rotate with that secret name")
-                              .arg(name));
+                          advise(PreflightText::tr("store the current password as secret \"%1\", or set a new one by "
+                                                   "running %2 with that secret name"),
+                                 {name, taskCommand(TaskId::Rotate)}));
     }
 }
 

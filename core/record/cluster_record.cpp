@@ -1,6 +1,7 @@
 #include "core/record/cluster_record.h"
 
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/record/record_text.h"
 #include "core/secrets/stored_password.h"
 
@@ -42,9 +43,9 @@ Error unusableRecord(const QString &what, const QString &cluster, const QString 
 {
     return refusal(
         "unusable-record", what,
-        RecordText::tr("Remove %1 from each host whose record is wrong, and try again. If you are sure that your "
-                       "project and secrets are current, replace all records with howdahctl deploy --overwrite.")
-            .arg(recordFile(cluster)),
+        advise(RecordText::tr("Remove %1 from each host whose record is wrong, and try again. If you are sure that "
+                              "your project and secrets are current, replace all records with %2."),
+               {recordFile(cluster), taskCommand(TaskId::Deploy, "--overwrite")}),
         evidence);
 }
 

@@ -1,5 +1,6 @@
 #include "core/record/staleness.h"
 
+#include "core/base/task_table.h"
 #include "core/record/record_text.h"
 #include "core/secrets/generate.h"
 
@@ -195,13 +196,12 @@ Error staleFilesError(const Staleness &staleness, const QString &cluster)
             ? RecordText::tr("the secrets are out of date: deploying them would undo later changes to cluster %1")
             : RecordText::tr(
                 "the project and its secrets are out of date: deploying them would undo later changes to cluster %1");
-    QString hint =
-        staleness.of(MissedChange::Kind::Conflict).size() == all
-            ? RecordText::tr(
-                "Use the cluster's values in the project, or keep yours with howdahctl deploy --overwrite.")
-            : RecordText::tr("Merge these changes with howdahctl pull PROJECT%1, or undo them deliberately with "
-                             "howdahctl deploy --overwrite.")
-                  .arg(QLatin1String(secrets == 0 ? "" : " --with-secrets"));
+    Advice hint = staleness.of(MissedChange::Kind::Conflict).size() == all
+                      ? advise(RecordText::tr("Use the cluster's values in the project, or keep yours with %1."),
+                               {taskCommand(TaskId::Deploy, "--overwrite")})
+                      : advise(RecordText::tr("Merge these changes with %1, or undo them deliberately with %2."),
+                               {taskCommand(TaskId::Pull, secrets == 0 ? "PROJECT" : "PROJECT --with-secrets"),
+                                taskCommand(TaskId::Deploy, "--overwrite")});
     if (secrets > 0 && !staleness.missed.back().revision.finished)
         hint += QLatin1Char(' ')
                 + RecordText::tr("The hosts may not have the new secrets until that user completes the deployment.");

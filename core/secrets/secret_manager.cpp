@@ -1,5 +1,6 @@
 #include "core/secrets/secret_manager.h"
 
+#include "core/base/task_table.h"
 #include "core/base/whole_file.h"
 #include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/command_secret_store.h"
@@ -111,14 +112,15 @@ Result<std::optional<Secrets>> ManagerOrLocalStore::choose(const QString &projec
     }
     if (secrets->isEmpty() && QFileInfo::exists(managerMark(projectId)))
         return fail(
-            ErrorKind::Io,
-            command->isEmpty()
-                ? SecretsText::tr("This project's secrets are in a secret manager, but no secrets command is set.")
-                : SecretsText::tr("This project's secrets were in the secret manager, but `%1` finds none now.")
-                      .arg(*command),
-            SecretsText::tr("Check the command and the account that it uses. If the secrets are lost, remove %1 and "
-                            "read them from the hosts with howdahctl pull PROJECT --with-secrets.")
-                .arg(managerMark(projectId)));
+            {ErrorKind::Io,
+             command->isEmpty()
+                 ? SecretsText::tr("This project's secrets are in a secret manager, but no secrets command is set.")
+                 : SecretsText::tr("This project's secrets were in the secret manager, but `%1` finds none now.")
+                       .arg(*command),
+             advise(SecretsText::tr("Check the command and the account that it uses. If the secrets are lost, remove "
+                                    "%1 and read them from the hosts with %2."),
+                    {managerMark(projectId), taskCommand(TaskId::Pull, "PROJECT --with-secrets")}),
+             {}});
     const bool isLocal = secrets->isEmpty() && (command->isEmpty() || hasLocal_(projectId));
     setCurrent(isLocal ? local_ : manager);
     return isLocal ? std::nullopt : std::optional(*secrets);

@@ -1,5 +1,6 @@
 #include "core/tls/cluster_certificates.h"
 
+#include "core/base/task_table.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/local_files.h"
@@ -87,16 +88,15 @@ QDateTime beginning(const QDateTime &now)
 
 tl::unexpected<Error> withoutAuthorityKey(const QString &what)
 {
-    return fail(Error{
-        ErrorKind::Usage,
-        TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
-        TlsText::tr(
-            "if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. "
-            "Otherwise add the CA key as secret \"%1\". If the key is lost, replace the CA "
-            "with howdahctl renew PROJECT --authority")
-            .arg(QLatin1String(secret_name::authorityKey)),
-        {},
-        ErrorCode::outdatedSecrets});
+    return fail(
+        Error{ErrorKind::Usage,
+              TlsText::tr("%1: the CA key of the cluster is not in the secret store").arg(what),
+              advise(TlsText::tr("if a colleague has deployed this change, get the certificates with %2. Otherwise add "
+                                 "the CA key as secret \"%1\". If the key is lost, replace the CA with %3"),
+                     {QLatin1String(secret_name::authorityKey), taskCommand(TaskId::Pull, "PROJECT --with-secrets"),
+                      taskCommand(TaskId::RotateAuthority)}),
+              {},
+              ErrorCode::outdatedSecrets});
 }
 
 /// The CA that signs; made where there is none yet.

@@ -2,6 +2,7 @@
 
 #include "core/base/home_path.h"
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/base/whole_file.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/tls_names.h"
@@ -39,11 +40,12 @@ CertificateInfo infoOfCertificate(const QByteArray &pem)
 Result<QList<QByteArray>> usableChain(const Project &project, const QString &holder, const QByteArray &certificate,
                                       const QList<QByteArray> &issuers, const QDateTime &now)
 {
-    const auto invalid = [&](const QString &reason, const QString &hint) {
+    const auto invalid = [&](const QString &reason, const Advice &hint) {
         return fail(refusal("certificate-invalid",
                             TlsText::tr("the certificate for %1 cannot be used: %2").arg(holder, reason), hint));
     };
-    const QString request = TlsText::tr("request a new one with howdahctl certificates PROJECT --request DIRECTORY");
+    const Advice request = advise(TlsText::tr("request a new one with %1"),
+                                  {taskCommand(TaskId::Certificates, "PROJECT --request DIRECTORY")});
     const CertificateInfo info = infoOfCertificate(certificate);
     if (info.until <= now)
         return invalid(TlsText::tr("it expired at %1").arg(momentText(info.until)), request);
@@ -130,10 +132,10 @@ std::vector<CompanyCertificate> companyCertificates(const Project &project, cons
         CompanyCertificate certificate{holder, requiredNames(project, holder),
                                        infoOfCertificate(identity.certificate).until};
         if (!belongTogether(identity))
-            certificate.problem =
-                refusal("certificate-missing", TlsText::tr("%1 has no certificate from the company's CA").arg(holder),
-                        TlsText::tr("request and import one with howdahctl certificates. If a colleague has deployed "
-                                    "it, run howdahctl pull PROJECT --with-secrets"));
+            certificate.problem = refusal(
+                "certificate-missing", TlsText::tr("%1 has no certificate from the company's CA").arg(holder),
+                advise(TlsText::tr("request and import one with %1. If a colleague has deployed it, run %2"),
+                       {taskCommand(TaskId::Certificates), taskCommand(TaskId::Pull, "PROJECT --with-secrets")}));
         else if (const Result<QList<QByteArray>> usable = usableChain(project, holder, chain.value(0), chain, now);
                  !usable)
             certificate.problem = usable.error();
@@ -205,11 +207,12 @@ Result<Secrets> importCompanyCertificates(const Project &project, const Secrets 
             continue;
         const auto owner = ownerOfCertificate(project, secrets, certificate);
         if (!owner)
-            return fail(refusal(
-                "certificate-invalid",
-                TlsText::tr("the certificate \"%1\" is for a key that is not in this project's secrets")
-                    .arg(info.commonName),
-                TlsText::tr("have a request from howdahctl certificates signed, and import it with the same secrets")));
+            return fail(
+                refusal("certificate-invalid",
+                        TlsText::tr("the certificate \"%1\" is for a key that is not in this project's secrets")
+                            .arg(info.commonName),
+                        advise(TlsText::tr("have a request from %1 signed, and import it with the same secrets"),
+                               {taskCommand(TaskId::Certificates)})));
         const Result<QList<QByteArray>> chain = usableChain(project, owner->first, certificate, issuers, now);
         if (!chain)
             return fail(chain.error());

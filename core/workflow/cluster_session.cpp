@@ -223,9 +223,9 @@ Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)
     QStringList all;
     for (const Error &error : std::as_const(found->failures))
         all << error.what;
-    return fail(ErrorKind::Connect,
-                WorkflowText::tr("no host of cluster %1 is responding, so its state is unknown").arg(project.cluster),
-                found->failures.first().hint, all.join(QLatin1Char('\n')));
+    return fail({ErrorKind::Connect,
+                 WorkflowText::tr("no host of cluster %1 is responding, so its state is unknown").arg(project.cluster),
+                 found->failures.first().hint, all.join(QLatin1Char('\n'))});
 }
 
 } // namespace howdah

@@ -197,7 +197,7 @@ private:
     {
         if (outcome.error)
             outcome.error = redacted(*outcome.error, redactor);
-        outcome.summary = redactor.redact(outcome.summary);
+        outcome.summary = redacted(outcome.summary, redactor);
         for (QString &line : outcome.details)
             line = redactor.redact(line);
         for (Snippet &snippet : outcome.snippets)

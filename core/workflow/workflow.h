@@ -62,7 +62,7 @@ struct WorkflowInfo {
     /// Howdah's files are gone from the hosts afterwards, so a successful run adds nothing to the history there.
     bool removesHowdah = false;
     QString leavingHost{}; ///< the history is not written there, because the run removes it from that host
-    /// "KIND [MEMBER]", by which `status` and Monitor name the run (cluster_operation.cpp); "" = `name`.
+    /// "KIND [MEMBER]", by which `status` and Monitor name the run (task_table.cpp); "" = `name`.
     QString activity{};
     bool isUrgent = false; ///< the run does not wait again for a host that was unreachable in the review
 };

@@ -1250,8 +1250,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 hat die neuesten Daten, aber der ursprüngliche Primärserver ist %2</translation>
     </message>
     <message>
-        <source>run howdahctl switchover PROJECT --candidate %1, then undo the adoption</source>
-        <translation>führen Sie howdahctl switchover PROJECT --candidate %1 aus und machen Sie dann die Übernahme rückgängig</translation>
+        <source>run %1, then undo the adoption</source>
+        <translation>führen Sie %1 aus und machen Sie dann die Übernahme rückgängig</translation>
     </message>
     <message>
         <source>unless this member is the leader: systemctl disable --now %1, then remove the unit</source>
@@ -1737,8 +1737,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Split-Brain: %1 nimmt Schreibzugriffe an, obwohl %2 der Leader ist.</translation>
     </message>
     <message>
-        <source>Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not changed; save any rows that exist only there before you start it again.</source>
-        <translation>Stoppen Sie das Mitglied jetzt: howdahctl stop PROJECT %1 patroni. Seine Daten werden nicht geändert; sichern Sie alle Zeilen, die nur dort existieren, bevor Sie es wieder starten.</translation>
+        <source>Stop the member now: %1. Its data is not changed; save any rows that exist only there before you start it again.</source>
+        <translation>Stoppen Sie das Mitglied jetzt: %1. Seine Daten werden nicht geändert; sichern Sie alle Zeilen, die nur dort existieren, bevor Sie es wieder starten.</translation>
     </message>
     <message>
         <source>%1 is retaining WAL for a logical replication slot: %2.</source>
@@ -1761,12 +1761,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist auf der älteren Zeitleiste %2, hat aber eine höhere WAL-Position als %3 auf Zeitleiste %4, daher befördert Patroni keines der beiden Mitglieder</translation>
     </message>
     <message>
-        <source>Bring %1 back online; no running member has the latest commits. Only if that is impossible, fail over and lose those commits: howdahctl failover PROJECT %2.</source>
-        <translation>Nehmen Sie %1 wieder in Betrieb; kein laufendes Mitglied hat die neuesten Commits. Führen Sie nur dann, wenn das unmöglich ist, ein Failover durch, bei dem diese Commits verloren gehen: howdahctl failover PROJECT %2.</translation>
+        <source>Bring %1 back online; no running member has the latest commits. Only if that is impossible, fail over and lose those commits: %2.</source>
+        <translation>Nehmen Sie %1 wieder in Betrieb; kein laufendes Mitglied hat die neuesten Commits. Führen Sie nur dann, wenn das unmöglich ist, ein Failover durch, bei dem diese Commits verloren gehen: %2.</translation>
     </message>
     <message>
-        <source>A manual failover is required: howdahctl failover PROJECT %1. That member has the latest commits of all running members. Do not reinitialize any member until the failover completes.</source>
-        <translation>Ein manuelles Failover ist erforderlich: howdahctl failover PROJECT %1. Dieses Mitglied hat von allen laufenden Mitgliedern die neuesten Commits. Initialisieren Sie kein Mitglied neu, bevor das Failover abgeschlossen ist.</translation>
+        <source>A manual failover is required: %1. That member has the latest commits of all running members. Do not reinitialize any member until the failover completes.</source>
+        <translation>Ein manuelles Failover ist erforderlich: %1. Dieses Mitglied hat von allen laufenden Mitgliedern die neuesten Commits. Initialisieren Sie kein Mitglied neu, bevor das Failover abgeschlossen ist.</translation>
     </message>
     <message>
         <source>Settings on %1 differ from the cluster configuration: %2.</source>
@@ -2024,8 +2024,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf diesem Mitglied behält seinen aktuellen Zustand und wird nicht mehr verwaltet</translation>
     </message>
     <message>
-        <source>Restart Patroni: howdahctl stop PROJECT %1 patroni, then howdahctl start PROJECT %1 patroni.</source>
-        <translation>Starten Sie Patroni neu: howdahctl stop PROJECT %1 patroni, dann howdahctl start PROJECT %1 patroni.</translation>
+        <source>Restart Patroni: %1, then %2.</source>
+        <translation>Starten Sie Patroni neu: %1, dann %2.</translation>
     </message>
     <message>
         <source>%1: %2 is not enabled at boot.</source>
@@ -2076,8 +2076,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Führen Sie timedatectl auf beiden Rechnern aus, um festzustellen, welche Uhr falsch geht.</translation>
     </message>
     <message>
-        <source>Reinitialize the member now: howdahctl reinit PROJECT %1.</source>
-        <translation>Initialisieren Sie das Mitglied jetzt neu: howdahctl reinit PROJECT %1.</translation>
+        <source>Reinitialize the member now: %1.</source>
+        <translation>Initialisieren Sie das Mitglied jetzt neu: %1.</translation>
     </message>
     <message>
         <source>the current leader keeps its role only while it can reach every member</source>
@@ -2116,8 +2116,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>kein anderer Load-Balancer ist verfügbar; wenn dieser Host ausgefallen ist, können sich Clients, die ihn verwenden, nicht verbinden</translation>
     </message>
     <message>
-        <source>Run a rolling update: howdahctl update PROJECT.</source>
-        <translation>Führen Sie ein rollierendes Update aus: howdahctl update PROJECT.</translation>
+        <source>Run a rolling update: %1.</source>
+        <translation>Führen Sie ein rollierendes Update aus: %1.</translation>
     </message>
     <message>
         <source>%1 is still running binaries or libraries that an update has replaced: %2.</source>
@@ -2148,8 +2148,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>einige Hosts wurden noch nicht aktualisiert; diese Versionen sind kompatibel</translation>
     </message>
     <message>
-        <source>Update the remaining hosts: howdahctl update PROJECT.</source>
-        <translation>Aktualisieren Sie die übrigen Hosts: howdahctl update PROJECT.</translation>
+        <source>Update the remaining hosts: %1.</source>
+        <translation>Aktualisieren Sie die übrigen Hosts: %1.</translation>
     </message>
     <message>
         <source>pgBackRest was disabled on %1 with “pgbackrest stop”. To enable it again, remove the stop file: %2</source>
@@ -2204,12 +2204,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Dateien des Servers in /dev/shm wurden entfernt, zum Beispiel von systemd-logind (RemoveIPC)</translation>
     </message>
     <message>
-        <source>Restart PostgreSQL: howdahctl restart PROJECT %1.</source>
-        <translation>Starten Sie PostgreSQL neu: howdahctl restart PROJECT %1.</translation>
+        <source>Restart PostgreSQL: %1.</source>
+        <translation>Starten Sie PostgreSQL neu: %1.</translation>
     </message>
     <message>
-        <source>Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1.</source>
-        <translation>Beheben Sie den Fehler. Wenn Anmeldungen weiterhin fehlschlagen, starten Sie PostgreSQL neu: howdahctl restart PROJECT %1.</translation>
+        <source>Fix the error. If logins still fail, restart PostgreSQL: %1.</source>
+        <translation>Beheben Sie den Fehler. Wenn Anmeldungen weiterhin fehlschlagen, starten Sie PostgreSQL neu: %1.</translation>
     </message>
     <message>
         <source>Extend the range in that database: %1.</source>
@@ -2304,12 +2304,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL auf %1 ist ausgefallen.</translation>
     </message>
     <message>
-        <source>Fix the error, then resume automatic failover: howdahctl resume PROJECT.</source>
-        <translation>Beheben Sie den Fehler und setzen Sie dann das automatische Failover fort: howdahctl resume PROJECT.</translation>
+        <source>Fix the error, then resume automatic failover: %1.</source>
+        <translation>Beheben Sie den Fehler und setzen Sie dann das automatische Failover fort: %1.</translation>
     </message>
     <message>
-        <source>Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run howdahctl logs PROJECT %1.</source>
-        <translation>Beheben Sie den Fehler; Patroni versucht weiterhin, PostgreSQL zu starten. Das vollständige Log erhalten Sie mit howdahctl logs PROJECT %1.</translation>
+        <source>Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run %1.</source>
+        <translation>Beheben Sie den Fehler; Patroni versucht weiterhin, PostgreSQL zu starten. Das vollständige Log erhalten Sie mit %1.</translation>
     </message>
     <message>
         <source>The leader %1 is not in the project.</source>
@@ -2332,8 +2332,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>dieses Mitglied fehlt in der Konfiguration von HAProxy auf %1, das daher keine Schreibzugriffe dorthin leitet</translation>
     </message>
     <message>
-        <source>Take a full backup now: howdahctl backup PROJECT --type full.</source>
-        <translation>Erstellen Sie jetzt ein vollständiges Backup: howdahctl backup PROJECT --type full.</translation>
+        <source>Take a full backup now: %1.</source>
+        <translation>Erstellen Sie jetzt ein vollständiges Backup: %1.</translation>
     </message>
     <message>
         <source>Backups: the newest backup, %1, is not in the history of the cluster&apos;s timeline %2.</source>
@@ -2364,8 +2364,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>ein anderer Server, etwa ein Wiederherstellungstest, wurde mit eingeschalteter Archivierung befördert; Wiederherstellungen und neu gestartete Replikate könnten seiner Zeitleiste folgen</translation>
     </message>
     <message>
-        <source>Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later timeline.</source>
-        <translation>Stoppen Sie diesen Server. Führen Sie dann ein Switchover durch (howdahctl switchover PROJECT), das eine spätere Zeitleiste beginnt.</translation>
+        <source>Stop that server. Then switch over (%1), which starts a later timeline.</source>
+        <translation>Stoppen Sie diesen Server. Führen Sie dann ein Switchover durch (%1), das eine spätere Zeitleiste beginnt.</translation>
     </message>
     <message>
         <source>Stop that server. Then move the history files and directories of timeline %1 and later out of %2 in the repository, and remove those history files from pg_wal on each member.</source>
@@ -2436,8 +2436,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie, ob der Konsument des Slots läuft und Schritt hält.</translation>
     </message>
     <message>
-        <source>End the transaction, or terminate the session: howdahctl activity PROJECT %1 --terminate %2.</source>
-        <translation>Schließen Sie die Transaktion ab oder beenden Sie die Sitzung: howdahctl activity PROJECT %1 --terminate %2.</translation>
+        <source>End the transaction, or terminate the session: %1.</source>
+        <translation>Schließen Sie die Transaktion ab oder beenden Sie die Sitzung: %1.</translation>
     </message>
     <message>
         <source>%1: session %2 (user %3) has been idle in transaction for %4.</source>
@@ -2456,8 +2456,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>andere Sitzungen können sich dahinter stauen, bis alle Verbindungen belegt sind</translation>
     </message>
     <message>
-        <source>Find and end the blocking transaction: howdahctl activity PROJECT %1.</source>
-        <translation>Suchen und beenden Sie die blockierende Transaktion: howdahctl activity PROJECT %1.</translation>
+        <source>Find and end the blocking transaction: %1.</source>
+        <translation>Suchen und beenden Sie die blockierende Transaktion: %1.</translation>
     </message>
     <message>
         <source>session %1 is holding back the xmin horizon</source>
@@ -2536,8 +2536,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Hängen Sie die Festplatte auf %1 ein. Wenn die Dateien verloren sind, führen Sie ein Switchover durch, falls %1 der Leader ist, und initialisieren Sie dann %1 neu.</translation>
     </message>
     <message>
-        <source>old data directories are using space (%1); remove those that you no longer need with howdahctl copies</source>
-        <translation>alte Datenverzeichnisse belegen Speicherplatz (%1); entfernen Sie nicht mehr benötigte mit howdahctl copies</translation>
+        <source>old data directories are using space (%1); remove those that you no longer need with %2</source>
+        <translation>alte Datenverzeichnisse belegen Speicherplatz (%1); entfernen Sie nicht mehr benötigte mit %2</translation>
     </message>
     <message>
         <source>A restore cannot keep the current data: a second copy does not fit on %1.</source>
@@ -2566,10 +2566,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres -m 700 %2. Patroni then starts PostgreSQL again.</source>
         <translation>Hängen Sie auf %1 die Festplatte für dieses Verzeichnis ein und führen Sie aus: sudo install -d -o postgres -g postgres -m 700 %2. Patroni startet PostgreSQL dann wieder.</translation>
-    </message>
-    <message>
-        <source>Take a full backup now: howdahctl backup PROJECT --type full --repo 2.</source>
-        <translation>Erstellen Sie jetzt ein vollständiges Backup: howdahctl backup PROJECT --type full --repo 2.</translation>
     </message>
     <message>
         <source>The restore test of repository %1 failed on %2: %3.</source>
@@ -2856,8 +2852,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Replikations-Slot %1 von Datenbank %2 wird zurückgehalten.</translation>
     </message>
     <message>
-        <source>Reset the consumer, and then run howdahctl release-slots PROJECT %1.</source>
-        <translation>Setzen Sie den Konsumenten zurück und führen Sie dann howdahctl release-slots PROJECT %1 aus.</translation>
+        <source>Reset the consumer, and then run %1.</source>
+        <translation>Setzen Sie den Konsumenten zurück und führen Sie dann %1 aus.</translation>
     </message>
     <message>
         <source>Check the PostgreSQL log on %1. Until the subscription runs, its publisher retains WAL.</source>
@@ -2904,8 +2900,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>er existiert auf dem Leader, wechselt aber nicht zu einem neuen Leader</translation>
     </message>
     <message>
-        <source>Run howdahctl release-slots PROJECT %1.</source>
-        <translation>Führen Sie howdahctl release-slots PROJECT %1 aus.</translation>
+        <source>Run %1.</source>
+        <translation>Führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>%1: its copy of replication slot %2 would not work after a promotion.</source>
@@ -3044,44 +3040,44 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Stellen Sie erneut bereit, um sie fortzusetzen. Falls ein Host entfernt wurde, wiederholen Sie stattdessen das Entfernen.</translation>
     </message>
     <message>
-        <source>Deploy it with howdahctl deploy.</source>
-        <translation>Stellen Sie ihn mit howdahctl deploy bereit.</translation>
+        <source>Deploy it with %1.</source>
+        <translation>Stellen Sie ihn mit %1 bereit.</translation>
     </message>
     <message>
-        <source>Free space in etcd with howdahctl recover.</source>
-        <translation>Geben Sie mit howdahctl recover Speicherplatz in etcd frei.</translation>
+        <source>Free space in etcd with %1.</source>
+        <translation>Geben Sie mit %1 Speicherplatz in etcd frei.</translation>
     </message>
     <message>
-        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use howdahctl recover.</source>
-        <translation>Starten Sie etcd auf %1; sobald das Quorum wieder besteht, ist nichts weiter zu tun. Wenn der Verlust dauerhaft ist, verwenden Sie howdahctl recover.</translation>
+        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use %2.</source>
+        <translation>Starten Sie etcd auf %1; sobald das Quorum wieder besteht, ist nichts weiter zu tun. Wenn der Verlust dauerhaft ist, verwenden Sie %2.</translation>
     </message>
     <message>
-        <source>To resume it, run howdahctl upgrade again.</source>
-        <translation>Um es fortzusetzen, führen Sie howdahctl upgrade erneut aus.</translation>
+        <source>To resume it, run %1 again.</source>
+        <translation>Um es fortzusetzen, führen Sie %1 erneut aus.</translation>
     </message>
     <message>
-        <source>Resume automatic failover with howdahctl resume PROJECT.</source>
-        <translation>Setzen Sie das automatische Failover mit howdahctl resume PROJECT fort.</translation>
+        <source>Resume automatic failover with %1.</source>
+        <translation>Setzen Sie das automatische Failover mit %1 fort.</translation>
     </message>
     <message>
         <source>Make sure that etcd and its host are running: %1.</source>
         <translation>Stellen Sie sicher, dass etcd und sein Host laufen: %1.</translation>
     </message>
     <message>
-        <source>Request and import new certificates with howdahctl certificates, then deploy. Replication also depends on them.</source>
-        <translation>Beantragen und importieren Sie neue Zertifikate mit howdahctl certificates und stellen Sie dann bereit. Auch die Replikation hängt von ihnen ab.</translation>
+        <source>Request and import new certificates with %1, then deploy. Replication also depends on them.</source>
+        <translation>Beantragen und importieren Sie neue Zertifikate mit %1 und stellen Sie dann bereit. Auch die Replikation hängt von ihnen ab.</translation>
     </message>
     <message>
-        <source>Complete it with howdahctl migrate PROJECT cutover, or abort it.</source>
-        <translation>Schließen Sie sie mit howdahctl migrate PROJECT cutover ab, oder brechen Sie sie ab.</translation>
+        <source>Complete it with %1, or abort it.</source>
+        <translation>Schließen Sie sie mit %1 ab, oder brechen Sie sie ab.</translation>
     </message>
     <message>
-        <source>Continue it with howdahctl migrate PROJECT start, or abort it.</source>
-        <translation>Setzen Sie sie mit howdahctl migrate PROJECT start fort, oder brechen Sie sie ab.</translation>
+        <source>Continue it with %1, or abort it.</source>
+        <translation>Setzen Sie sie mit %1 fort, oder brechen Sie sie ab.</translation>
     </message>
     <message>
-        <source>Check the source and the leader&apos;s log. If the slot is lost, run howdahctl migrate PROJECT start --replace, or abort the migration.</source>
-        <translation>Prüfen Sie die Quelle und das Log des Leaders. Ist der Slot verloren, führen Sie howdahctl migrate PROJECT start --replace aus, oder brechen Sie die Migration ab.</translation>
+        <source>Check the source and the leader&apos;s log. If the slot is lost, run %1, or abort the migration.</source>
+        <translation>Prüfen Sie die Quelle und das Log des Leaders. Ist der Slot verloren, führen Sie %1 aus, oder brechen Sie die Migration ab.</translation>
     </message>
     <message>
         <source>after a restore, upgrade, rollback or site promotion, its consumer would have skipped rows without an error</source>
@@ -3116,8 +3112,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>er erhält nur archiviertes WAL oder gar keines</translation>
     </message>
     <message>
-        <source>Check %1. Only if it is lost, promote this site with howdahctl site PROJECT promote.</source>
-        <translation>Prüfen Sie %1. Nur wenn er verloren ist, befördern Sie diesen Standort mit howdahctl site PROJECT promote.</translation>
+        <source>Check %1. Only if it is lost, promote this site with %2.</source>
+        <translation>Prüfen Sie %1. Nur wenn er verloren ist, befördern Sie diesen Standort mit %2.</translation>
     </message>
     <message>
         <source>Check the network between the sites, and the log of the standby leader.</source>
@@ -3140,16 +3136,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>alle seine Mitglieder wurden neu gestartet, und %1 antwortet nicht als Standby-Standort</translation>
     </message>
     <message>
-        <source>Restore the connection to %1. If you know that nobody has promoted it, run howdahctl site PROJECT release.</source>
-        <translation>Stellen Sie die Verbindung zu %1 wieder her. Wenn Sie wissen, dass ihn niemand befördert hat, führen Sie howdahctl site PROJECT release aus.</translation>
+        <source>Restore the connection to %1. If you know that nobody has promoted it, run %2.</source>
+        <translation>Stellen Sie die Verbindung zu %1 wieder her. Wenn Sie wissen, dass ihn niemand befördert hat, führen Sie %2 aus.</translation>
     </message>
     <message>
         <source>A switch between %1 and %2 has not been completed.</source>
         <translation>Ein Wechsel zwischen %1 und %2 wurde nicht abgeschlossen.</translation>
     </message>
     <message>
-        <source>Complete it, or cancel it, with howdahctl site PROJECT switch.</source>
-        <translation>Schließen Sie ihn mit howdahctl site PROJECT switch ab, oder brechen Sie ihn damit ab.</translation>
+        <source>Complete it, or cancel it, with %1.</source>
+        <translation>Schließen Sie ihn mit %1 ab, oder brechen Sie ihn damit ab.</translation>
     </message>
     <message>
         <source>%1 and %2 were deployed with different hosts, users or passwords.</source>
@@ -3160,8 +3156,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Replikation kann bei ihrer nächsten Verbindung fehlschlagen</translation>
     </message>
     <message>
-        <source>Update both with howdahctl deploy PROJECT --peer FILE.</source>
-        <translation>Aktualisieren Sie beide mit howdahctl deploy PROJECT --peer FILE.</translation>
+        <source>Update both with %1.</source>
+        <translation>Aktualisieren Sie beide mit %1.</translation>
     </message>
     <message>
         <source>The standby site lags by %1.</source>
@@ -3172,8 +3168,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Rückstand des Standby-Standorts (s)</translation>
     </message>
     <message>
-        <source>Keep clients away from %1, which has old data. Make it the standby site again with howdahctl site PROJECT rejoin.</source>
-        <translation>Halten Sie Clients von %1 fern, der alte Daten hat. Machen Sie ihn mit howdahctl site PROJECT rejoin wieder zum Standby-Standort.</translation>
+        <source>Keep clients away from %1, which has old data. Make it the standby site again with %2.</source>
+        <translation>Halten Sie Clients von %1 fern, der alte Daten hat. Machen Sie ihn mit %2 wieder zum Standby-Standort.</translation>
     </message>
     <message>
         <source>Patroni on this member has not demoted PostgreSQL yet</source>
@@ -3200,8 +3196,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Festplatte von %1 auf %2 ist ausgefallen.</translation>
     </message>
     <message>
-        <source>Stop the member with howdahctl stop PROJECT %1 patroni, and read the kernel log. Unmount %2 and repair it, then run howdahctl start PROJECT %1 patroni. If the disk is lost, replace it and deploy.</source>
-        <translation>Stoppen Sie das Mitglied mit howdahctl stop PROJECT %1 patroni und lesen Sie das Kernel-Log. Hängen Sie %2 aus, reparieren Sie es und führen Sie dann howdahctl start PROJECT %1 patroni aus. Ist die Festplatte verloren, ersetzen Sie sie und stellen Sie erneut bereit.</translation>
+        <source>Stop the member with %2, and read the kernel log. Unmount %1 and repair it, then run %3. If the disk is lost, replace it and deploy.</source>
+        <translation>Stoppen Sie das Mitglied mit %2 und lesen Sie das Kernel-Log. Hängen Sie %1 aus, reparieren Sie es und führen Sie dann %3 aus. Ist die Festplatte verloren, ersetzen Sie sie und stellen Sie erneut bereit.</translation>
     </message>
     <message>
         <source>Keep these files. They are archived automatically when the repository responds.</source>
@@ -3465,12 +3461,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Mitglieder sind auf unterschiedlichen Zeitleisten</translation>
     </message>
     <message>
-        <source>check the current state with howdahctl status %1, and find the cause with howdahctl logs %1 MEMBER</source>
-        <translation>prüfen Sie den aktuellen Zustand mit howdahctl status %1 und suchen Sie die Ursache mit howdahctl logs %1 MEMBER</translation>
+        <source>check the current state with %1, and find the cause with %2</source>
+        <translation>prüfen Sie den aktuellen Zustand mit %1 und suchen Sie die Ursache mit %2</translation>
     </message>
     <message>
-        <source>%1 is running but not streaming; find the cause with howdahctl logs. If the log repeats &quot;invalid record length&quot;, the member has diverged from the leader, for example after a power failure right after it was initialized. Reinitialize it with howdahctl reinit %2 %1</source>
-        <translation>%1 läuft, streamt aber nicht; suchen Sie die Ursache mit howdahctl logs. Wenn das Log wiederholt „invalid record length“ meldet, ist das Mitglied vom Leader divergiert, zum Beispiel durch einen Stromausfall direkt nach seiner Initialisierung. Initialisieren Sie es neu mit howdahctl reinit %2 %1</translation>
+        <source>%1 is running but not streaming; find the cause with %2. If the log repeats &quot;invalid record length&quot;, the member has diverged from the leader, for example after a power failure right after it was initialized. Reinitialize it with %3</source>
+        <translation>%1 läuft, streamt aber nicht; suchen Sie die Ursache mit %2. Wenn das Log wiederholt „invalid record length“ meldet, ist das Mitglied vom Leader divergiert, zum Beispiel durch einen Stromausfall direkt nach seiner Initialisierung. Initialisieren Sie es neu mit %3</translation>
     </message>
     <message>
         <source>could not write event history file %1: %2</source>
@@ -3689,20 +3685,20 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>wartet auf Health-Checks</translation>
     </message>
     <message>
-        <source>On %1, attach the disk if it is missing, and run: sudo mount %2. Then run howdahctl recover PROJECT.</source>
-        <translation>Schließen Sie auf %1 die Festplatte an, falls sie fehlt, und führen Sie aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus.</translation>
+        <source>On %1, attach the disk if it is missing, and run: sudo mount %2. Then run %3.</source>
+        <translation>Schließen Sie auf %1 die Festplatte an, falls sie fehlt, und führen Sie aus: sudo mount %2. Führen Sie dann %3 aus.</translation>
     </message>
     <message>
-        <source>On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run howdahctl recover PROJECT.</source>
-        <translation>Tragen Sie auf %1 die Festplatte in /etc/fstab ein und führen Sie aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus.</translation>
+        <source>On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run %3.</source>
+        <translation>Tragen Sie auf %1 die Festplatte in /etc/fstab ein und führen Sie aus: sudo mount %2. Führen Sie dann %3 aus.</translation>
     </message>
     <message>
         <source>Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL again. Do not delete files in pg_wal.</source>
         <translation>Geben Sie auf %1 Speicherplatz in %2 frei oder vergrößern Sie die Festplatte; Patroni startet PostgreSQL dann wieder. Löschen Sie keine Dateien in pg_wal.</translation>
     </message>
     <message>
-        <source>To resume writes sooner, fail over to %1, which has free space: howdahctl failover PROJECT %1. Commits that %1 has not received are lost.</source>
-        <translation>Um früher wieder schreiben zu können, führen Sie ein Failover auf %1 durch, wo Speicherplatz frei ist: howdahctl failover PROJECT %1. Commits, die %1 nicht empfangen hat, gehen verloren.</translation>
+        <source>To resume writes sooner, fail over to %1, which has free space: %2. Commits that %1 has not received are lost.</source>
+        <translation>Um früher wieder schreiben zu können, führen Sie ein Failover auf %1 durch, wo Speicherplatz frei ist: %2. Commits, die %1 nicht empfangen hat, gehen verloren.</translation>
     </message>
     <message>
         <source>WAL replay</source>
@@ -3900,82 +3896,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
 <context>
     <name>howdah::ClusterOperation</name>
     <message>
-        <source>Deployment</source>
-        <translation>Bereitstellung</translation>
-    </message>
-    <message>
-        <source>Package update</source>
-        <translation>Paket-Update</translation>
-    </message>
-    <message>
-        <source>Removal of %1</source>
-        <translation>Entfernen von %1</translation>
-    </message>
-    <message>
-        <source>Decommissioning</source>
-        <translation>Außerbetriebnahme</translation>
-    </message>
-    <message>
-        <source>Undo of the adoption</source>
-        <translation>Rücknahme der Übernahme</translation>
-    </message>
-    <message>
-        <source>Cluster recovery</source>
-        <translation>Wiederherstellung des Clusters</translation>
-    </message>
-    <message>
-        <source>Failover drill</source>
-        <translation>Failover-Übung</translation>
-    </message>
-    <message>
-        <source>Major upgrade</source>
-        <translation>Major-Upgrade</translation>
-    </message>
-    <message>
-        <source>Rollback of the major upgrade</source>
-        <translation>Zurückrollen des Major-Upgrades</translation>
-    </message>
-    <message>
-        <source>Point-in-time recovery</source>
-        <translation>Point-in-Time-Recovery</translation>
-    </message>
-    <message>
-        <source>Switchover</source>
-        <translation>Switchover</translation>
-    </message>
-    <message>
-        <source>Manual failover</source>
-        <translation>Manuelles Failover</translation>
-    </message>
-    <message>
-        <source>Restart of %1</source>
-        <translation>Neustart von %1</translation>
-    </message>
-    <message>
-        <source>Rolling restart</source>
-        <translation>Rollierender Neustart</translation>
-    </message>
-    <message>
-        <source>Reinitialization of %1</source>
-        <translation>Neuinitialisierung von %1</translation>
-    </message>
-    <message>
-        <source>Table recovery</source>
-        <translation>Wiederherstellung einer Tabelle</translation>
-    </message>
-    <message>
-        <source>Upgrade check</source>
-        <translation>Upgrade-Prüfung</translation>
-    </message>
-    <message>
-        <source>Upgrade rehearsal</source>
-        <translation>Generalprobe des Upgrades</translation>
-    </message>
-    <message>
-        <source>Operation “%1”</source>
-        <translation>Vorgang „%1“</translation>
-    </message>
-    <message>
         <source>%1 has not finished.</source>
         <translation>%1 ist nicht abgeschlossen.</translation>
     </message>
@@ -3988,60 +3908,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist nicht abgeschlossen. Gestartet von %2 um %3.</translation>
     </message>
     <message>
-        <source>Pause of automatic failover</source>
-        <translation>Pausieren des automatischen Failovers</translation>
-    </message>
-    <message>
-        <source>Resumption of automatic failover</source>
-        <translation>Fortsetzen des automatischen Failovers</translation>
-    </message>
-    <message>
-        <source>Configuration change</source>
-        <translation>Konfigurationsänderung</translation>
-    </message>
-    <message>
-        <source>Backup</source>
-        <translation>Backup</translation>
-    </message>
-    <message>
-        <source>Restore test</source>
-        <translation>Wiederherstellungstest</translation>
-    </message>
-    <message>
         <source>a member</source>
         <translation>einem Mitglied</translation>
-    </message>
-    <message>
-        <source>Repair of access</source>
-        <translation>Reparatur des Zugriffs</translation>
-    </message>
-    <message>
-        <source>Cutover of the migration</source>
-        <translation>Umschaltung der Migration</translation>
-    </message>
-    <message>
-        <source>Abort of the migration</source>
-        <translation>Abbruch der Migration</translation>
-    </message>
-    <message>
-        <source>Switch of the primary site</source>
-        <translation>Wechsel des Primärstandorts</translation>
-    </message>
-    <message>
-        <source>Promotion of the site</source>
-        <translation>Beförderung des Standorts</translation>
-    </message>
-    <message>
-        <source>Release of the site</source>
-        <translation>Freigabe des Standorts</translation>
-    </message>
-    <message>
-        <source>Rebuild of the standby site</source>
-        <translation>Neuaufbau des Standby-Standorts</translation>
-    </message>
-    <message>
-        <source>Withdrawal of the promotion</source>
-        <translation>Rücknahme der Beförderung</translation>
     </message>
 </context>
 <context>
@@ -4303,8 +4171,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das archivierte WAL dieser Zeitleiste endet vor dem Wiederherstellungsziel; der späteste wiederherstellbare Zeitpunkt ist %1</translation>
     </message>
     <message>
-        <source>Check that archiving works (howdahctl status), or restore to %1.</source>
-        <translation>Prüfen Sie, ob die Archivierung funktioniert (howdahctl status), oder stellen Sie den Stand von %1 wieder her.</translation>
+        <source>Check that archiving works (%3), or restore to %1.</source>
+        <translation>Prüfen Sie, ob die Archivierung funktioniert (%3), oder stellen Sie den Stand von %1 wieder her.</translation>
     </message>
     <message>
         <source>the restore is incomplete: recovery ends at %1</source>
@@ -4335,8 +4203,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Benutzer postgres kann das Datenverzeichnis %1 nicht lesen: %2</translation>
     </message>
     <message>
-        <source>Install the packages in the versions that the leader has, and deploy again. If only newer versions are available, remove this host from the project, run howdahctl update, and add it again.</source>
-        <translation>Installieren Sie die Pakete in denselben Versionen wie auf dem Leader und stellen Sie erneut bereit. Wenn nur neuere Versionen verfügbar sind, entfernen Sie diesen Host aus dem Projekt, führen Sie howdahctl update aus und fügen Sie ihn wieder hinzu.</translation>
+        <source>Install the packages in the versions that the leader has, and deploy again. If only newer versions are available, remove this host from the project, run %3, and add it again.</source>
+        <translation>Installieren Sie die Pakete in denselben Versionen wie auf dem Leader und stellen Sie erneut bereit. Wenn nur neuere Versionen verfügbar sind, entfernen Sie diesen Host aus dem Projekt, führen Sie %3 aus und fügen Sie ihn wieder hinzu.</translation>
     </message>
     <message>
         <source>Copy the files from the leader (dictionaries are in tsearch_data), generate the locales, and create the directories with the owner postgres. Then deploy again.</source>
@@ -4415,16 +4283,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das Datenverzeichnis ist unvollständig, und im Wartungsmodus (pausiert) initialisiert Patroni kein Mitglied neu</translation>
     </message>
     <message>
-        <source>Resume the cluster (howdahctl resume), then try again.</source>
-        <translation>Setzen Sie den Cluster fort (howdahctl resume) und versuchen Sie es dann erneut.</translation>
+        <source>Resume the cluster (%3), then try again.</source>
+        <translation>Setzen Sie den Cluster fort (%3) und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>the data directory is incomplete, and the cluster has no leader to reinitialize it from</source>
         <translation>das Datenverzeichnis ist unvollständig, und der Cluster hat keinen Leader, von dem es neu initialisiert werden kann</translation>
     </message>
     <message>
-        <source>Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.</source>
-        <translation>Stellen Sie zuerst den Cluster wieder her: howdahctl recover untersucht die Daten auf jedem Mitglied und startet einen Leader.</translation>
+        <source>Recover the cluster first: %3 examines the data on every member and starts a leader.</source>
+        <translation>Stellen Sie zuerst den Cluster wieder her: %3 untersucht die Daten auf jedem Mitglied und startet einen Leader.</translation>
     </message>
     <message>
         <source>the member has diverged from the cluster, and there is no leader to rewind from</source>
@@ -4443,8 +4311,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL läuft, aber kein Mitglied ist Leader geworden</translation>
     </message>
     <message>
-        <source>Check the Patroni log (howdahctl logs). Likely causes are maintenance mode, member tags or a missing synchronous standby.</source>
-        <translation>Prüfen Sie das Patroni-Log (howdahctl logs). Wahrscheinliche Ursachen sind der Wartungsmodus, Tags der Mitglieder oder ein fehlender synchroner Standby.</translation>
+        <source>Check the Patroni log (%3). Likely causes are maintenance mode, member tags or a missing synchronous standby.</source>
+        <translation>Prüfen Sie das Patroni-Log (%3). Wahrscheinliche Ursachen sind der Wartungsmodus, Tags der Mitglieder oder ein fehlender synchroner Standby.</translation>
     </message>
     <message>
         <source>not enough disk space to reinitialize the member: an interrupted base backup still occupies %1</source>
@@ -4483,8 +4351,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster hat keinen Leader, von dem das Replikat erstellt werden kann</translation>
     </message>
     <message>
-        <source>Deploy again when the cluster has a leader. If no member becomes the leader, run howdahctl recover.</source>
-        <translation>Stellen Sie erneut bereit, sobald der Cluster einen Leader hat. Wenn kein Mitglied Leader wird, führen Sie howdahctl recover aus.</translation>
+        <source>Deploy again when the cluster has a leader. If no member becomes the leader, run %3.</source>
+        <translation>Stellen Sie erneut bereit, sobald der Cluster einen Leader hat. Wenn kein Mitglied Leader wird, führen Sie %3 aus.</translation>
     </message>
     <message>
         <source>the project requires a watchdog, but this host has no working watchdog</source>
@@ -4499,16 +4367,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das Datenverzeichnis ist unvollständig, vermutlich weil initdb oder eine Basissicherung unterbrochen wurde</translation>
     </message>
     <message>
-        <source>Try again: Howdah moves the incomplete directory aside and recreates it. If the error persists, the cluster has had a leader before: inspect the directory before you move it aside manually. A replica can be reinitialized (howdahctl reinit).</source>
-        <translation>Versuchen Sie es erneut: Howdah verschiebt das unvollständige Verzeichnis und erstellt es neu. Wenn der Fehler weiterhin auftritt, hatte der Cluster schon einmal einen Leader: Untersuchen Sie das Verzeichnis, bevor Sie es manuell verschieben. Ein Replikat kann neu initialisiert werden (howdahctl reinit).</translation>
+        <source>Try again: Howdah moves the incomplete directory aside and recreates it. If the error persists, the cluster has had a leader before: inspect the directory before you move it aside manually. A replica can be reinitialized (%3).</source>
+        <translation>Versuchen Sie es erneut: Howdah verschiebt das unvollständige Verzeichnis und erstellt es neu. Wenn der Fehler weiterhin auftritt, hatte der Cluster schon einmal einen Leader: Untersuchen Sie das Verzeichnis, bevor Sie es manuell verschieben. Ein Replikat kann neu initialisiert werden (%3).</translation>
     </message>
     <message>
         <source>the data directory is on a timeline that has diverged from the cluster&apos;s</source>
         <translation>das Datenverzeichnis befindet sich auf einer Zeitleiste, die von der des Clusters divergiert ist</translation>
     </message>
     <message>
-        <source>If the member is a replica, reinitialize it (howdahctl reinit). To return the cluster to that timeline, run howdahctl restore with --timeline.</source>
-        <translation>Wenn das Mitglied ein Replikat ist, initialisieren Sie es neu (howdahctl reinit). Um den Cluster auf diese Zeitleiste zurückzusetzen, führen Sie howdahctl restore mit --timeline aus.</translation>
+        <source>If the member is a replica, reinitialize it (%3). To return the cluster to that timeline, run %4 with --timeline.</source>
+        <translation>Wenn das Mitglied ein Replikat ist, initialisieren Sie es neu (%3). Um den Cluster auf diese Zeitleiste zurückzusetzen, führen Sie %4 mit --timeline aus.</translation>
     </message>
     <message>
         <source>sudo requires a password</source>
@@ -4555,8 +4423,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das Update kann nicht fortgesetzt werden: %1</translation>
     </message>
     <message>
-        <source>No further host was changed. Check howdahctl status, fix the problem, then run the update again.</source>
-        <translation>Es wurde kein weiterer Host geändert. Prüfen Sie howdahctl status, beheben Sie das Problem und führen Sie das Update dann erneut aus.</translation>
+        <source>No further host was changed. Check %3, fix the problem, then run the update again.</source>
+        <translation>Es wurde kein weiterer Host geändert. Prüfen Sie %3, beheben Sie das Problem und führen Sie das Update dann erneut aus.</translation>
     </message>
     <message>
         <source>Wait for that process to finish (often unattended-upgrades or apt-daily), then try again.</source>
@@ -5011,8 +4879,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL hat die Bibliothek von %1%2 noch nicht geladen</translation>
     </message>
     <message>
-        <source>Run a rolling restart (howdahctl restart --role any PROJECT), then try again.</source>
-        <translation>Führen Sie einen rollierenden Neustart aus (howdahctl restart --role any PROJECT) und versuchen Sie es dann erneut.</translation>
+        <source>Run a rolling restart (%3), then try again.</source>
+        <translation>Führen Sie einen rollierenden Neustart aus (%3) und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>PostgreSQL does not recognize the parameter %1</source>
@@ -5163,8 +5031,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>keine Berechtigung für %1</translation>
     </message>
     <message>
-        <source>Check access to the repository (howdahctl check) and try again. If the WAL file is damaged, replace it, or move it out of the repository to restore only the WAL that precedes it.</source>
-        <translation>Prüfen Sie den Zugriff auf das Repository (howdahctl check) und versuchen Sie es erneut. Wenn die WAL-Datei beschädigt ist, ersetzen Sie sie, oder verschieben Sie sie aus dem Repository, um nur das vorangehende WAL wiederherzustellen.</translation>
+        <source>Check access to the repository (%3) and try again. If the WAL file is damaged, replace it, or move it out of the repository to restore only the WAL that precedes it.</source>
+        <translation>Prüfen Sie den Zugriff auf das Repository (%3) und versuchen Sie es erneut. Wenn die WAL-Datei beschädigt ist, ersetzen Sie sie, oder verschieben Sie sie aus dem Repository, um nur das vorangehende WAL wiederherzustellen.</translation>
     </message>
     <message>
         <source>If the database was being dropped at the recovery target, choose an earlier target. Otherwise install the database&apos;s dependencies on this host.</source>
@@ -5243,12 +5111,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Wiederherstellung wurde gestoppt, weil auf %2 weniger als %1 frei waren</translation>
     </message>
     <message>
-        <source>Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).</source>
-        <translation>Geben Sie Speicherplatz frei, vergrößern Sie die Festplatte oder stellen Sie direkt im Datenverzeichnis wieder her (howdahctl restore --in-place).</translation>
+        <source>Free space or enlarge the disk, or restore in place (%3).</source>
+        <translation>Geben Sie Speicherplatz frei, vergrößern Sie die Festplatte oder stellen Sie direkt im Datenverzeichnis wieder her (%3).</translation>
     </message>
     <message>
-        <source>Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.</source>
-        <translation>Vergrößern Sie die Festplatte oder entfernen Sie diese Kopie (howdahctl copies --remove). Führen Sie dann howdahctl recover aus.</translation>
+        <source>Enlarge the disk, or remove that copy (%3). Then run %4.</source>
+        <translation>Vergrößern Sie die Festplatte oder entfernen Sie diese Kopie (%3). Führen Sie dann %4 aus.</translation>
     </message>
     <message>
         <source>the restored data needs the directory %1, which is in use or cannot be created</source>
@@ -5347,8 +5215,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>ein Server oder eine Wiederherstellung verwendet %1</translation>
     </message>
     <message>
-        <source>Close the copy (howdahctl copies --close), stop that server, or wait for the restore to finish.</source>
-        <translation>Schließen Sie die Kopie (howdahctl copies --close), stoppen Sie diesen Server oder warten Sie, bis die Wiederherstellung beendet ist.</translation>
+        <source>Close the copy (%3), stop that server, or wait for the restore to finish.</source>
+        <translation>Schließen Sie die Kopie (%3), stoppen Sie diesen Server oder warten Sie, bis die Wiederherstellung beendet ist.</translation>
     </message>
     <message>
         <source>%1 is incomplete, because its restore or removal did not finish</source>
@@ -5431,8 +5299,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>kein Load-Balancer hat die virtuelle IP-Adresse %1 übernommen</translation>
     </message>
     <message>
-        <source>keepalived takes it only while HAProxy and the pooler are running. Check them with howdahctl status.</source>
-        <translation>keepalived übernimmt sie nur, solange HAProxy und der Pooler laufen. Prüfen Sie beide mit howdahctl status.</translation>
+        <source>keepalived takes it only while HAProxy and the pooler are running. Check them with %3.</source>
+        <translation>keepalived übernimmt sie nur, solange HAProxy und der Pooler laufen. Prüfen Sie beide mit %3.</translation>
     </message>
     <message>
         <source>PgBouncer cannot listen on port %1, which another process uses</source>
@@ -5463,16 +5331,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>pg_upgrade ist fehlgeschlagen: %1</translation>
     </message>
     <message>
-        <source>Correct that, and rehearse the upgrade (howdahctl upgrade --rehearse).</source>
-        <translation>Beheben Sie dies und führen Sie eine Generalprobe des Upgrades durch (howdahctl upgrade --rehearse).</translation>
+        <source>Correct that, and rehearse the upgrade (%3).</source>
+        <translation>Beheben Sie dies und führen Sie eine Generalprobe des Upgrades durch (%3).</translation>
     </message>
     <message>
         <source>%1 is no longer the leader</source>
         <translation>%1 ist nicht mehr der Leader</translation>
     </message>
     <message>
-        <source>Check the cluster with howdahctl status, and start the upgrade again.</source>
-        <translation>Prüfen Sie den Cluster mit howdahctl status und starten Sie das Upgrade erneut.</translation>
+        <source>Check the cluster with %3, and start the upgrade again.</source>
+        <translation>Prüfen Sie den Cluster mit %3 und starten Sie das Upgrade erneut.</translation>
     </message>
     <message>
         <source>could not send the new files to %1: %2</source>
@@ -5503,8 +5371,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die alte Version wurde mit %1 gestartet, nachdem das Upgrade dieses Verzeichnis kopiert hatte, daher sind die Daten des Upgrades veraltet</translation>
     </message>
     <message>
-        <source>Run howdahctl upgrade PROJECT --rollback, which keeps %1, and then upgrade again.</source>
-        <translation>Führen Sie howdahctl upgrade PROJECT --rollback aus, wobei %1 erhalten bleibt, und wiederholen Sie dann das Upgrade.</translation>
+        <source>Run %3, which keeps %1, and then upgrade again.</source>
+        <translation>Führen Sie %3 aus, wobei %1 erhalten bleibt, und wiederholen Sie dann das Upgrade.</translation>
     </message>
     <message>
         <source>the programs of the old version are not installed in %1</source>
@@ -5519,8 +5387,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist geöffnet oder wird verwendet</translation>
     </message>
     <message>
-        <source>Close it (howdahctl copies --close), or stop the server that runs on it.</source>
-        <translation>Schließen Sie die Kopie (howdahctl copies --close) oder stoppen Sie den Server, der darauf läuft.</translation>
+        <source>Close it (%3), or stop the server that runs on it.</source>
+        <translation>Schließen Sie die Kopie (%3) oder stoppen Sie den Server, der darauf läuft.</translation>
     </message>
     <message>
         <source>the table was not loaded, because these publications would send its rows to their subscribers: %1</source>
@@ -5535,8 +5403,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>es wurde nichts geladen, weil eine Funktion mit leerem Suchpfad fehlgeschlagen ist: %1</translation>
     </message>
     <message>
-        <source>For a table, run ALTER FUNCTION … SET search_path in the running cluster, and try again. For a database, restore with --only-copy, and read the copy with howdahctl copies --open.</source>
-        <translation>Führen Sie für eine Tabelle im laufenden Cluster ALTER FUNCTION … SET search_path aus und versuchen Sie es erneut. Stellen Sie eine Datenbank mit --only-copy wieder her und lesen Sie die Kopie mit howdahctl copies --open.</translation>
+        <source>For a table, run ALTER FUNCTION … SET search_path in the running cluster, and try again. For a database, restore with --only-copy, and read the copy with %3.</source>
+        <translation>Führen Sie für eine Tabelle im laufenden Cluster ALTER FUNCTION … SET search_path aus und versuchen Sie es erneut. Stellen Sie eine Datenbank mit --only-copy wieder her und lesen Sie die Kopie mit %3.</translation>
     </message>
     <message>
         <source>could not analyze these tables: %1</source>
@@ -5627,8 +5495,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Kopie von %1 ist unvollständig</translation>
     </message>
     <message>
-        <source>Complete it with howdahctl migrate PROJECT start.</source>
-        <translation>Vervollständigen Sie sie mit howdahctl migrate PROJECT start.</translation>
+        <source>Complete it with %3.</source>
+        <translation>Vervollständigen Sie sie mit %3.</translation>
     </message>
     <message>
         <source>the source %1 or the cluster has changed its leader, so rows may be missing</source>
@@ -5643,8 +5511,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Umschaltung von %1 ist abgeschlossen und kann nicht abgebrochen werden</translation>
     </message>
     <message>
-        <source>Clean up with howdahctl migrate PROJECT cutover.</source>
-        <translation>Räumen Sie mit howdahctl migrate PROJECT cutover auf.</translation>
+        <source>Clean up with %3.</source>
+        <translation>Räumen Sie mit %3 auf.</translation>
     </message>
     <message>
         <source>the source has lost the replication slot %1</source>
@@ -5691,24 +5559,24 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>kein laufender Primärserver von %1 antwortet auf dem Port von Patroni</translation>
     </message>
     <message>
-        <source>Deploy both sites with howdahctl deploy PROJECT --peer FILE. Allow the ports of PostgreSQL and Patroni between their members.</source>
-        <translation>Stellen Sie beide Standorte mit howdahctl deploy PROJECT --peer FILE bereit. Öffnen Sie die Ports von PostgreSQL und Patroni zwischen ihren Mitgliedern.</translation>
+        <source>Deploy both sites with %3. Allow the ports of PostgreSQL and Patroni between their members.</source>
+        <translation>Stellen Sie beide Standorte mit %3 bereit. Öffnen Sie die Ports von PostgreSQL und Patroni zwischen ihren Mitgliedern.</translation>
     </message>
     <message>
         <source>could not open a replication connection to the primary site: %1</source>
         <translation>konnte keine Replikationsverbindung zum Primärstandort öffnen: %1</translation>
     </message>
     <message>
-        <source>Deploy both sites with howdahctl deploy PROJECT --peer FILE. Behind a NAT, add the translated addresses to peer_site.networks.</source>
-        <translation>Stellen Sie beide Standorte mit howdahctl deploy PROJECT --peer FILE bereit. Fügen Sie hinter einem NAT die übersetzten Adressen zu peer_site.networks hinzu.</translation>
+        <source>Deploy both sites with %3. Behind a NAT, add the translated addresses to peer_site.networks.</source>
+        <translation>Stellen Sie beide Standorte mit %3 bereit. Fügen Sie hinter einem NAT die übersetzten Adressen zu peer_site.networks hinzu.</translation>
     </message>
     <message>
         <source>%1 has been promoted, restored or upgraded, and does not admit this site</source>
         <translation>%1 wurde befördert, wiederhergestellt oder aktualisiert und lässt diesen Standort nicht zu</translation>
     </message>
     <message>
-        <source>Rebuild this site with howdahctl site PROJECT rejoin.</source>
-        <translation>Bauen Sie diesen Standort mit howdahctl site PROJECT rejoin neu auf.</translation>
+        <source>Rebuild this site with %3.</source>
+        <translation>Bauen Sie diesen Standort mit %3 neu auf.</translation>
     </message>
     <message>
         <source>the primary site runs %1, and this host has another version</source>
@@ -5731,8 +5599,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Primärstandort %1 läuft, daher würden beide Standorte Schreibzugriffe annehmen</translation>
     </message>
     <message>
-        <source>Use howdahctl site PROJECT switch.</source>
-        <translation>Verwenden Sie howdahctl site PROJECT switch.</translation>
+        <source>Use %3.</source>
+        <translation>Verwenden Sie %3.</translation>
     </message>
     <message>
         <source>%1 is the standby site</source>
@@ -5771,24 +5639,24 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Standort bleibt schreibgeschützt, weil er seine Rolle nicht bestätigen kann</translation>
     </message>
     <message>
-        <source>Restore the connection to the other site, or use howdahctl site PROJECT release.</source>
-        <translation>Stellen Sie die Verbindung zum anderen Standort wieder her, oder verwenden Sie howdahctl site PROJECT release.</translation>
+        <source>Restore the connection to the other site, or use %3.</source>
+        <translation>Stellen Sie die Verbindung zum anderen Standort wieder her, oder verwenden Sie %3.</translation>
     </message>
     <message>
         <source>%1 was not promoted without the other site, or the link to that site has returned</source>
         <translation>%1 wurde nicht ohne den anderen Standort befördert, oder die Verbindung zu diesem ist zurückgekehrt</translation>
     </message>
     <message>
-        <source>Check both sites with howdahctl status.</source>
-        <translation>Prüfen Sie beide Standorte mit howdahctl status.</translation>
+        <source>Check both sites with %3.</source>
+        <translation>Prüfen Sie beide Standorte mit %3.</translation>
     </message>
     <message>
         <source>the copy has differences that were not accepted (%1)</source>
         <translation>die Kopie hat Unterschiede, die nicht akzeptiert wurden (%1)</translation>
     </message>
     <message>
-        <source>The source accepts writes. To see and accept them, repeat howdahctl migrate PROJECT cutover.</source>
-        <translation>Die Quelle nimmt Schreibzugriffe an. Um die Unterschiede zu sehen und zu akzeptieren, wiederholen Sie howdahctl migrate PROJECT cutover.</translation>
+        <source>The source accepts writes. To see and accept them, repeat %3.</source>
+        <translation>Die Quelle nimmt Schreibzugriffe an. Um die Unterschiede zu sehen und zu akzeptieren, wiederholen Sie %3.</translation>
     </message>
     <message>
         <source>no progress for %1 s, because %2 was suspended by a signal</source>
@@ -5819,16 +5687,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>seit %1 s kein Fortschritt, während %2 keine Daten empfing</translation>
     </message>
     <message>
-        <source>Check the repository and the other members with howdahctl check, then try again.</source>
-        <translation>Prüfen Sie das Repository und die anderen Mitglieder mit howdahctl check, und versuchen Sie es dann erneut.</translation>
+        <source>Check the repository and the other members with %3, then try again.</source>
+        <translation>Prüfen Sie das Repository und die anderen Mitglieder mit %3, und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>the replica did not replay the WAL up to the start of the backup</source>
         <translation>das Replikat hat das WAL nicht bis zum Beginn des Backups eingespielt</translation>
     </message>
     <message>
-        <source>Check its lag with howdahctl status, then try again.</source>
-        <translation>Prüfen Sie seinen Rückstand mit howdahctl status, und versuchen Sie es dann erneut.</translation>
+        <source>Check its lag with %3, then try again.</source>
+        <translation>Prüfen Sie seinen Rückstand mit %3, und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>the backup needs WAL segment %1, but archiving does not advance</source>
@@ -5847,16 +5715,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL verwendet auf diesem Host %1, aber die Indizes des Leaders wurden mit %2 erstellt</translation>
     </message>
     <message>
-        <source>No data was copied. Use the leader&apos;s operating system release. To change the release, deploy a new cluster and move the databases with howdahctl migrate.</source>
-        <translation>Es wurden keine Daten kopiert. Verwenden Sie die Betriebssystemversion des Leaders. Um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um.</translation>
+        <source>No data was copied. Use the leader&apos;s operating system release. To change the release, deploy a new cluster and move the databases with %3.</source>
+        <translation>Es wurden keine Daten kopiert. Verwenden Sie die Betriebssystemversion des Leaders. Um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit %3 um.</translation>
     </message>
     <message>
         <source>%1 was installed, but the cluster requires version %2 or later</source>
         <translation>%1 wurde installiert, aber der Cluster erfordert Version %2 oder neuer</translation>
     </message>
     <message>
-        <source>Install a later version (PGDG has one), and deploy again. howdahctl plan names the setting that requires it.</source>
-        <translation>Installieren Sie eine neuere Version (PGDG hat eine), und wiederholen Sie die Bereitstellung. howdahctl plan nennt die Einstellung, die sie erfordert.</translation>
+        <source>Install a later version (PGDG has one), and deploy again. %3 names the setting that requires it.</source>
+        <translation>Installieren Sie eine neuere Version (PGDG hat eine), und wiederholen Sie die Bereitstellung. %3 nennt die Einstellung, die sie erfordert.</translation>
     </message>
     <message>
         <source>%1 was installed, but the other members require a version before %2</source>
@@ -5875,8 +5743,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Stellen Sie mindestens 2 GiB Arbeitsspeicher bereit, oder richten Sie Swap ein. Versuchen Sie es dann erneut.</translation>
     </message>
     <message>
-        <source>EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again. PGDG&apos;s packages can also require the newest minor release of the system; howdahctl check shows what to do.</source>
-        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all). Aktivieren Sie es und versuchen Sie es erneut. Die Pakete von PGDG können auch die neueste Nebenversion des Systems erfordern; howdahctl check zeigt, was zu tun ist.</translation>
+        <source>EPEL or CRB is often missing (dnf repolist --all). Enable it, then try again. PGDG&apos;s packages can also require the newest minor release of the system; %3 shows what to do.</source>
+        <translation>Oft fehlt EPEL oder CRB (dnf repolist --all). Aktivieren Sie es und versuchen Sie es erneut. Die Pakete von PGDG können auch die neueste Nebenversion des Systems erfordern; %3 zeigt, was zu tun ist.</translation>
     </message>
     <message>
         <source>the instance has no IAM role for the object store</source>
@@ -5903,8 +5771,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Objektspeicher hat die Zugangsdaten abgelehnt, oder ihnen fehlen Rechte (HTTP 403)</translation>
     </message>
     <message>
-        <source>With an access key, run howdahctl check to find the cause. With an instance role, check the role&apos;s policy, the bucket policy and the host&apos;s clock.</source>
-        <translation>Mit einem Zugriffsschlüssel finden Sie die Ursache mit howdahctl check. Mit einer Instanzrolle prüfen Sie die Richtlinie der Rolle, die Bucket-Richtlinie und die Uhr des Hosts.</translation>
+        <source>With an access key, run %3 to find the cause. With an instance role, check the role&apos;s policy, the bucket policy and the host&apos;s clock.</source>
+        <translation>Mit einem Zugriffsschlüssel finden Sie die Ursache mit %3. Mit einer Instanzrolle prüfen Sie die Richtlinie der Rolle, die Bucket-Richtlinie und die Uhr des Hosts.</translation>
     </message>
 </context>
 <context>
@@ -7158,8 +7026,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Datei ist bereits eine Howdah-Projektdatei</translation>
     </message>
     <message>
-        <source>No import is needed. Run howdahctl check %1.</source>
-        <translation>Es ist kein Import nötig. Führen Sie howdahctl check %1 aus.</translation>
+        <source>No import is needed. Run %1.</source>
+        <translation>Es ist kein Import nötig. Führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>Kubernetes manifests cannot be imported</source>
@@ -8355,8 +8223,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Migration von %1 ist nicht beendet</translation>
     </message>
     <message>
-        <source>Complete or abort it first, with howdahctl migrate PROJECT.</source>
-        <translation>Schließen Sie sie zuerst ab oder brechen Sie sie ab, mit howdahctl migrate PROJECT.</translation>
+        <source>Complete or abort it first, with %1.</source>
+        <translation>Schließen Sie sie zuerst ab oder brechen Sie sie ab, mit %1.</translation>
     </message>
     <message>
         <source>dumping %1</source>
@@ -8414,8 +8282,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das CA-Zertifikat des Clusters %1 ist auf diesem Computer nicht gespeichert</translation>
     </message>
     <message>
-        <source>deploy the cluster first, or fetch the secrets of a deployed cluster with howdahctl pull --with-secrets</source>
-        <translation>stellen Sie den Cluster zuerst bereit oder rufen Sie die Secrets eines bereitgestellten Clusters mit howdahctl pull --with-secrets ab</translation>
+        <source>deploy the cluster first, or fetch the secrets of a deployed cluster with %1</source>
+        <translation>stellen Sie den Cluster zuerst bereit oder rufen Sie die Secrets eines bereitgestellten Clusters mit %1 ab</translation>
     </message>
     <message>
         <source>%1 already exists and is not from an earlier export; nothing was written</source>
@@ -8588,8 +8456,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Patroni auf %1 antwortet nicht, und kein anderes Mitglied führt es auf</translation>
     </message>
     <message>
-        <source>check howdahctl status</source>
-        <translation>prüfen Sie die Ausgabe von howdahctl status</translation>
+        <source>check %1</source>
+        <translation>prüfen Sie die Ausgabe von %1</translation>
     </message>
     <message>
         <source>%1 has no pending restart</source>
@@ -9212,8 +9080,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist der Leader; es gibt nichts wiederherzustellen.</translation>
     </message>
     <message>
-        <source>All required services are running, and Patroni will elect a leader automatically. Wait, then check with howdahctl status.</source>
-        <translation>Alle erforderlichen Dienste laufen, und Patroni wählt automatisch einen Leader. Warten Sie und prüfen Sie dann mit howdahctl status.</translation>
+        <source>All required services are running, and Patroni will elect a leader automatically. Wait, then check with %1.</source>
+        <translation>Alle erforderlichen Dienste laufen, und Patroni wählt automatisch einen Leader. Warten Sie und prüfen Sie dann mit %1.</translation>
     </message>
     <message>
         <source>The cluster has no leader; %1 has the newest data and is started first.</source>
@@ -9264,12 +9132,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster ist pausiert, daher startet und befördert Patroni kein Mitglied</translation>
     </message>
     <message>
-        <source>run howdahctl resume, then try again</source>
-        <translation>führen Sie howdahctl resume aus und versuchen Sie es dann erneut</translation>
+        <source>run %1, then try again</source>
+        <translation>führen Sie %1 aus und versuchen Sie es dann erneut</translation>
     </message>
     <message>
-        <source>The cluster is paused, so Patroni does not promote any member automatically. Run howdahctl resume when Patroni is running again.</source>
-        <translation>Der Cluster ist pausiert, daher befördert Patroni kein Mitglied automatisch. Führen Sie howdahctl resume aus, sobald Patroni wieder läuft.</translation>
+        <source>The cluster is paused, so Patroni does not promote any member automatically. Run %1 when Patroni is running again.</source>
+        <translation>Der Cluster ist pausiert, daher befördert Patroni kein Mitglied automatisch. Führen Sie %1 aus, sobald Patroni wieder läuft.</translation>
     </message>
     <message>
         <source>etcd is healthy but has no keys for this cluster. Patroni recreates them from the first member that starts.</source>
@@ -9320,8 +9188,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster hat keinen Leader</translation>
     </message>
     <message>
-        <source>run howdahctl recover first, so that the newest data is preserved as well</source>
-        <translation>führen Sie zuerst howdahctl recover aus, damit auch die neuesten Daten erhalten bleiben</translation>
+        <source>run %1 first, so that the newest data is preserved as well</source>
+        <translation>führen Sie zuerst %1 aus, damit auch die neuesten Daten erhalten bleiben</translation>
     </message>
     <message>
         <source>specify a database host of the project, or omit the host</source>
@@ -9348,8 +9216,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster ist pausiert, daher würde PostgreSQL nach dem Stoppen von Patroni weiterlaufen</translation>
     </message>
     <message>
-        <source>run howdahctl resume first</source>
-        <translation>führen Sie zuerst howdahctl resume aus</translation>
+        <source>run %1 first</source>
+        <translation>führen Sie zuerst %1 aus</translation>
     </message>
     <message>
         <source>recovery target %1 is in the future</source>
@@ -9364,16 +9232,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Cluster wurde zum Zeitpunkt %1 auf den Stand vom %2 wiederhergestellt; Änderungen zwischen diesen Zeitpunkten liegen auf Zeitleiste %3</translation>
     </message>
     <message>
-        <source>specify that timeline to recover along it (howdahctl restore --timeline %1)</source>
-        <translation>geben Sie diese Zeitleiste an, damit die Wiederherstellung ihr folgt (howdahctl restore --timeline %1)</translation>
+        <source>specify that timeline to recover along it (%1)</source>
+        <translation>geben Sie diese Zeitleiste an, damit die Wiederherstellung ihr folgt (%1)</translation>
     </message>
     <message>
         <source>no backup was found in the repository</source>
         <translation>im Repository wurde kein Backup gefunden</translation>
     </message>
     <message>
-        <source>test access to the repository with howdahctl check, or take a backup with howdahctl backup</source>
-        <translation>testen Sie den Zugriff auf das Repository mit howdahctl check oder erstellen Sie mit howdahctl backup ein Backup</translation>
+        <source>test access to the repository with %1, or take a backup with %2</source>
+        <translation>testen Sie den Zugriff auf das Repository mit %1 oder erstellen Sie mit %2 ein Backup</translation>
     </message>
     <message>
         <source>no backup is available for recovery target %1</source>
@@ -9660,8 +9528,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Mitglieder können nicht starten, weil ein anderer Server ihren Port belegt: %1</translation>
     </message>
     <message>
-        <source>run howdahctl deploy. The plan identifies the conflicting server; if it is Debian’s default cluster, it is stopped and disabled at boot, and its data is kept</source>
-        <translation>führen Sie howdahctl deploy aus. Der Plan nennt den störenden Server; ist es der Standard-Cluster von Debian, wird er gestoppt und für den Systemstart deaktiviert, und seine Daten bleiben erhalten</translation>
+        <source>run %1. The plan identifies the conflicting server; if it is Debian’s default cluster, it is stopped and disabled at boot, and its data is kept</source>
+        <translation>führen Sie %1 aus. Der Plan nennt den störenden Server; ist es der Standard-Cluster von Debian, wird er gestoppt und für den Systemstart deaktiviert, und seine Daten bleiben erhalten</translation>
     </message>
     <message>
         <source>Takes effect in Patroni’s next HA loop: %1.</source>
@@ -9732,8 +9600,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Start von PostgreSQL schlägt auf allen Mitgliedern fehl; %1 meldet: %2</translation>
     </message>
     <message>
-        <source>Fix the error on %1 first, because it has the newest data. For the full log, run howdahctl logs PROJECT %1.</source>
-        <translation>Beheben Sie den Fehler zuerst auf %1, weil dort die neuesten Daten liegen. Das vollständige Log erhalten Sie mit howdahctl logs PROJECT %1.</translation>
+        <source>Fix the error on %1 first, because it has the newest data. For the full log, run %2.</source>
+        <translation>Beheben Sie den Fehler zuerst auf %1, weil dort die neuesten Daten liegen. Das vollständige Log erhalten Sie mit %2.</translation>
     </message>
     <message>
         <source>%1 will not be started, because %2 is not mounted.</source>
@@ -9756,8 +9624,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Daten auf %1 konnten nicht gelesen werden und sind möglicherweise die neuesten. Falls Patroni keinen Leader wählt, nehmen Sie %1 wieder in Betrieb, bevor Sie ein Failover erwägen.</translation>
     </message>
     <message>
-        <source>Patroni may still elect another member: see howdahctl status.</source>
-        <translation>Patroni wählt möglicherweise noch ein anderes Mitglied: siehe howdahctl status.</translation>
+        <source>Patroni may still elect another member: see %1.</source>
+        <translation>Patroni wählt möglicherweise noch ein anderes Mitglied: siehe %1.</translation>
     </message>
     <message>
         <source>Restore to %2 on %1 and verify the result</source>
@@ -9900,8 +9768,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 hat nach einer unterbrochenen Wiederherstellung keine Daten</translation>
     </message>
     <message>
-        <source>continue on that member with --in-place, or reinitialize it with howdahctl recover</source>
-        <translation>fahren Sie auf diesem Mitglied mit --in-place fort oder initialisieren Sie es mit howdahctl recover neu</translation>
+        <source>continue on that member with --in-place, or reinitialize it with %1</source>
+        <translation>fahren Sie auf diesem Mitglied mit --in-place fort oder initialisieren Sie es mit %1 neu</translation>
     </message>
     <message>
         <source>a restore cannot be both in place and only a copy</source>
@@ -9980,8 +9848,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>verwenden Sie das andere Repository für die Wiederherstellung (--repo %1)</translation>
     </message>
     <message>
-        <source>test access to the repository with howdahctl check</source>
-        <translation>testen Sie den Zugriff auf das Repository mit howdahctl check</translation>
+        <source>test access to the repository with %1</source>
+        <translation>testen Sie den Zugriff auf das Repository mit %1</translation>
     </message>
     <message>
         <source>repository %1 has no intact backup %2</source>
@@ -10088,8 +9956,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 hat noch nicht archiviertes WAL in %2</translation>
     </message>
     <message>
-        <source>Wait until it is archived; howdahctl status shows the progress. To accept a gap in the archive, move that directory away.</source>
-        <translation>Warten Sie, bis es archiviert ist; howdahctl status zeigt den Fortschritt. Um eine Lücke im Archiv in Kauf zu nehmen, verschieben Sie dieses Verzeichnis.</translation>
+        <source>Wait until it is archived; %1 shows the progress. To accept a gap in the archive, move that directory away.</source>
+        <translation>Warten Sie, bis es archiviert ist; %1 zeigt den Fortschritt. Um eine Lücke im Archiv in Kauf zu nehmen, verschieben Sie dieses Verzeichnis.</translation>
     </message>
     <message>
         <source>The consumers of these logical slots held up the shutdown of %1, and were disconnected: %2.</source>
@@ -10180,16 +10048,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Ein Konsument, der an seiner alten Position fortsetzt, überspringt Zeilen ohne Fehlermeldung. Setzen Sie zuerst jeden Konsumenten zurück: Löschen Sie bei einem Subskribenten die Subskription und leeren Sie ihre Tabellen.</translation>
     </message>
     <message>
-        <source>run howdahctl recover</source>
-        <translation>führen Sie howdahctl recover aus</translation>
+        <source>run %1</source>
+        <translation>führen Sie %1 aus</translation>
     </message>
     <message>
         <source>replication slot %1 is not withheld</source>
         <translation>Replikations-Slot %1 wird nicht zurückgehalten</translation>
     </message>
     <message>
-        <source>howdahctl status lists the withheld slots</source>
-        <translation>howdahctl status listet die zurückgehaltenen Slots auf</translation>
+        <source>%1 lists the withheld slots</source>
+        <translation>%1 listet die zurückgehaltenen Slots auf</translation>
     </message>
     <message>
         <source>no replication slot is withheld</source>
@@ -10272,8 +10140,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Keine Schreibzugriffe, bis %1 wieder läuft</translation>
     </message>
     <message>
-        <source>These logical replication slots are withheld: %1. Reset their consumers, and then release the slots with howdahctl release-slots.</source>
-        <translation>Diese logischen Replikations-Slots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück und geben Sie die Slots dann mit howdahctl release-slots frei.</translation>
+        <source>These logical replication slots are withheld: %1. Reset their consumers, and then release the slots with %2.</source>
+        <translation>Diese logischen Replikations-Slots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück und geben Sie die Slots dann mit %2 frei.</translation>
     </message>
     <message>
         <source>Writes stop for about 2 to %1 s</source>
@@ -10332,8 +10200,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>diese Änderung würde die Isolierung zwischen den beiden Standorten umgehen</translation>
     </message>
     <message>
-        <source>Use howdahctl site PROJECT switch.</source>
-        <translation>Verwenden Sie howdahctl site PROJECT switch.</translation>
+        <source>Use %1.</source>
+        <translation>Verwenden Sie %1.</translation>
     </message>
     <message>
         <source>Stop the standby site</source>
@@ -10356,8 +10224,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Transaktionen, die nur %1 hat</translation>
     </message>
     <message>
-        <source>%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep its data, stop it first: howdahctl stop PROJECT %1 patroni.</source>
-        <translation>%1 nimmt Schreibzugriffe an, obwohl es nicht der Leader ist, und Patroni wird es zurückspulen. Um seine Daten zu behalten, stoppen Sie es zuerst: howdahctl stop PROJECT %1 patroni.</translation>
+        <source>%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep its data, stop it first: %2.</source>
+        <translation>%1 nimmt Schreibzugriffe an, obwohl es nicht der Leader ist, und Patroni wird es zurückspulen. Um seine Daten zu behalten, stoppen Sie es zuerst: %2.</translation>
     </message>
     <message>
         <source>%1 cannot be checked. If it is running as a primary, the commits that only it has are discarded when it rejoins.</source>
@@ -10851,8 +10719,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL-Port freigeben</translation>
     </message>
     <message>
-        <source>run howdahctl update every month to apply these updates as a rolling update</source>
-        <translation>führen Sie monatlich howdahctl update aus, um diese Updates rollierend einzuspielen</translation>
+        <source>run %1 every month to apply these updates as a rolling update</source>
+        <translation>führen Sie monatlich %1 aus, um diese Updates rollierend einzuspielen</translation>
     </message>
     <message>
         <source>prevents needrestart from restarting the cluster&apos;s services</source>
@@ -11147,8 +11015,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist ein Primärserver, aber ein anderer Server ist oder war ebenfalls Primärserver (mögliches Split-Brain)</translation>
     </message>
     <message>
-        <source>if howdahctl give-back was interrupted, run it again. Otherwise decide which data to keep; %1</source>
-        <translation>falls howdahctl give-back unterbrochen wurde, führen Sie es erneut aus. Entscheiden Sie andernfalls, welche Daten erhalten bleiben sollen; %1</translation>
+        <source>if %2 was interrupted, run it again. Otherwise decide which data to keep; %1</source>
+        <translation>falls %2 unterbrochen wurde, führen Sie es erneut aus. Entscheiden Sie andernfalls, welche Daten erhalten bleiben sollen; %1</translation>
     </message>
     <message>
         <source>the PostgreSQL server with data directory %1 is not responding on port %2</source>
@@ -11183,8 +11051,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die von Patroni verwendete Rolle %1 existiert bereits mit einem anderen Passwort als dem in den Secrets</translation>
     </message>
     <message>
-        <source>deploy with &quot;howdahctl rotate PROJECT --typed %1&quot; and enter the existing password, or rename the role</source>
-        <translation>stellen Sie mit „howdahctl rotate PROJECT --typed %1“ bereit und geben Sie das bestehende Passwort ein, oder benennen Sie die Rolle um</translation>
+        <source>deploy with &quot;%1&quot; and enter the existing password, or rename the role</source>
+        <translation>stellen Sie mit „%1“ bereit und geben Sie das bestehende Passwort ein, oder benennen Sie die Rolle um</translation>
     </message>
     <message>
         <source>the cluster cannot both start from a backup and adopt the data on %1</source>
@@ -11199,8 +11067,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>os.upgrade würde den Server auf %1 neu starten, bevor ein Replikat befördert werden kann</translation>
     </message>
     <message>
-        <source>remove os.upgrade, and run howdahctl update --system after the adoption</source>
-        <translation>entfernen Sie os.upgrade und führen Sie nach der Übernahme howdahctl update --system aus</translation>
+        <source>remove os.upgrade, and run %1 after the adoption</source>
+        <translation>entfernen Sie os.upgrade und führen Sie nach der Übernahme %1 aus</translation>
     </message>
     <message>
         <source>%1 is the primary, but its nofailover tag would prevent it from becoming the leader</source>
@@ -11259,8 +11127,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>trennt alle Sitzungen auf %1 und verursacht einige Sekunden Ausfallzeit</translation>
     </message>
     <message>
-        <source>to undo the adoption at any step, run howdahctl give-back PROJECT</source>
-        <translation>um die Übernahme bei einem beliebigen Schritt rückgängig zu machen, führen Sie howdahctl give-back PROJECT aus</translation>
+        <source>to undo the adoption at any step, run %1</source>
+        <translation>um die Übernahme bei einem beliebigen Schritt rückgängig zu machen, führen Sie %1 aus</translation>
     </message>
     <message>
         <source>Check the existing server</source>
@@ -11383,24 +11251,24 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Cluster %1 hat keinen Leader</translation>
     </message>
     <message>
-        <source>find the cause with howdahctl status; a rolling update requires a healthy cluster</source>
-        <translation>ermitteln Sie die Ursache mit howdahctl status; ein rollierendes Update erfordert einen intakten Cluster</translation>
+        <source>find the cause with %1; a rolling update requires a healthy cluster</source>
+        <translation>ermitteln Sie die Ursache mit %1; ein rollierendes Update erfordert einen intakten Cluster</translation>
     </message>
     <message>
         <source>cannot start the rolling update: %1 is paused, so automatic failover is disabled</source>
         <translation>kann das rollierende Update nicht starten: %1 ist pausiert, daher ist das automatische Failover deaktiviert</translation>
     </message>
     <message>
-        <source>run howdahctl resume, then update</source>
-        <translation>führen Sie howdahctl resume und danach das Update aus</translation>
+        <source>run %1, then update</source>
+        <translation>führen Sie %1 und danach das Update aus</translation>
     </message>
     <message>
         <source>cannot start the rolling update: %1 is unhealthy, and the update would take another host offline</source>
         <translation>kann das rollierende Update nicht starten: %1 ist gestört, und das Update würde einen weiteren Host offline nehmen</translation>
     </message>
     <message>
-        <source>check howdahctl status, and update when the host is healthy again</source>
-        <translation>prüfen Sie howdahctl status und führen Sie das Update aus, sobald der Host wieder intakt ist</translation>
+        <source>check %1, and update when the host is healthy again</source>
+        <translation>prüfen Sie %1 und führen Sie das Update aus, sobald der Host wieder intakt ist</translation>
     </message>
     <message>
         <source>cannot update etcd on %1 from %2 to %3: etcd must be upgraded one minor version at a time</source>
@@ -11637,8 +11505,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>der Cluster hat keinen Leader, und %1 ist auf %2 nicht eingehängt, wo möglicherweise die neuesten Daten liegen</translation>
     </message>
     <message>
-        <source>On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.</source>
-        <translation>Führen Sie auf %1 aus: sudo mount %2. Führen Sie dann howdahctl recover PROJECT aus und stellen Sie erneut bereit.</translation>
+        <source>On %1, run: sudo mount %2. Then run %3, and deploy again.</source>
+        <translation>Führen Sie auf %1 aus: sudo mount %2. Führen Sie dann %3 aus und stellen Sie erneut bereit.</translation>
     </message>
     <message>
         <source>Recreate invalidated replication slots</source>
@@ -12029,8 +11897,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>führen Sie danach systemctl reload %1 aus</translation>
     </message>
     <message>
-        <source>run howdahctl update for %1 afterwards</source>
-        <translation>führen Sie danach howdahctl update für %1 aus</translation>
+        <source>run %2 for %1 afterwards</source>
+        <translation>führen Sie danach %2 für %1 aus</translation>
     </message>
     <message>
         <source>%1 was removed from cluster %2, and its data was kept in %3</source>
@@ -12057,8 +11925,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1, oder stellen Sie mit den ursprünglichen Secrets des Clusters bereit (--secrets FILE). Um alle Secrets zu ändern, ändern Sie das Passwort der Patroni-REST-API (%2) in einer zweiten Bereitstellung</translation>
     </message>
     <message>
-        <source>add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 (desktop app: Cluster &gt; Remove host)</source>
-        <translation>fügen Sie das Mitglied wieder zum Projekt hinzu. Um es zu entfernen, führen Sie danach howdahctl remove PROJECT %1 aus (Desktop-App: Cluster &gt; Host entfernen)</translation>
+        <source>add the member back to the project. To remove it, then run %1 (desktop app: Cluster &gt; Remove host)</source>
+        <translation>fügen Sie das Mitglied wieder zum Projekt hinzu. Um es zu entfernen, führen Sie danach %1 aus (Desktop-App: Cluster &gt; Host entfernen)</translation>
     </message>
     <message>
         <source>creates role %1 without a password, because its password is unknown</source>
@@ -12081,8 +11949,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1, oder speichern Sie den Wert als „%2“ in den Secrets</translation>
     </message>
     <message>
-        <source>%1, or set a new value with howdahctl rotate PROJECT %2</source>
-        <translation>%1, oder setzen Sie mit howdahctl rotate PROJECT %2 einen neuen Wert</translation>
+        <source>%1, or set a new value with %2</source>
+        <translation>%1, oder setzen Sie mit %2 einen neuen Wert</translation>
     </message>
     <message>
         <source>the %1 is unknown, but a deployment must write it to the hosts</source>
@@ -12273,8 +12141,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Der Pooler (%1) auf %2 wurde nicht pausiert, weil PgBouncer nicht antwortet.</translation>
     </message>
     <message>
-        <source>The %1 pooler on %2 did not respond to RESUME. Check it with howdahctl status.</source>
-        <translation>Der Pooler (%1) auf %2 hat nicht auf RESUME geantwortet. Prüfen Sie ihn mit howdahctl status.</translation>
+        <source>The %1 pooler on %2 did not respond to RESUME. Check it with %3.</source>
+        <translation>Der Pooler (%1) auf %2 hat nicht auf RESUME geantwortet. Prüfen Sie ihn mit %3.</translation>
     </message>
     <message>
         <source>The pause of the pooler on %1 ended before the operation did, so clients may have been disconnected.</source>
@@ -12361,8 +12229,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>kann den Pooler auf %1 nicht pausieren: der Host ist nicht erreichbar, oder PgBouncer läuft dort nicht</translation>
     </message>
     <message>
-        <source>check howdahctl status</source>
-        <translation>prüfen Sie howdahctl status</translation>
+        <source>check %1</source>
+        <translation>prüfen Sie %1</translation>
     </message>
     <message>
         <source>%1 in HAProxy and RECONNECT in PgBouncer, from the unit %2</source>
@@ -12413,8 +12281,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>lässt die Verbindungen zu Replikaten auf diesen nicht erreichbaren Load-Balancern nicht auslaufen: %1</translation>
     </message>
     <message>
-        <source>restart Patroni on %1 to use the installed version, %2: howdahctl update PROJECT</source>
-        <translation>starten Sie Patroni auf %1 neu, um die installierte Version %2 zu verwenden: howdahctl update PROJECT</translation>
+        <source>restart Patroni on %1 to use the installed version, %2: %3</source>
+        <translation>starten Sie Patroni auf %1 neu, um die installierte Version %2 zu verwenden: %3</translation>
     </message>
     <message>
         <source>Wait until Patroni has loaded the new %1</source>
@@ -12601,8 +12469,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Load-Balancer %1 (%2) ist nicht mehr im Projekt, aber sein keepalived würde die virtuelle IP-Adresse übernehmen</translation>
     </message>
     <message>
-        <source>add the host to the project again, then run howdahctl remove PROJECT %1 (with --unreachable if the host is lost)</source>
-        <translation>fügen Sie den Host wieder zum Projekt hinzu und führen Sie dann howdahctl remove PROJECT %1 aus (mit --unreachable, falls der Host verloren ist)</translation>
+        <source>add the host to the project again, then run %1 (with --unreachable if the host is lost)</source>
+        <translation>fügen Sie den Host wieder zum Projekt hinzu und führen Sie dann %1 aus (mit --unreachable, falls der Host verloren ist)</translation>
     </message>
     <message>
         <source>Switch over; clients of the pooler wait for a few seconds</source>
@@ -12629,16 +12497,16 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Switchover durchführen</translation>
     </message>
     <message>
-        <source>set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2</source>
-        <translation>setzen Sie postgres.version auf %1 oder führen Sie mit howdahctl upgrade PROJECT --to %2 ein Upgrade des Clusters durch</translation>
+        <source>set postgres.version to %1, or upgrade the cluster with %2</source>
+        <translation>setzen Sie postgres.version auf %1 oder führen Sie mit %2 ein Upgrade des Clusters durch</translation>
     </message>
     <message>
         <source>%1 on %2, which records an unfinished major upgrade, is damaged</source>
         <translation>die Datei %1 auf %2, die ein nicht abgeschlossenes Major-Upgrade vermerkt, ist beschädigt</translation>
     </message>
     <message>
-        <source>Replace it with the file of another member. If none has one, remove it, and run howdahctl recover.</source>
-        <translation>Ersetzen Sie sie durch die Datei eines anderen Mitglieds. Falls kein Mitglied eine hat, entfernen Sie sie und führen Sie howdahctl recover aus.</translation>
+        <source>Replace it with the file of another member. If none has one, remove it, and run %1.</source>
+        <translation>Ersetzen Sie sie durch die Datei eines anderen Mitglieds. Falls kein Mitglied eine hat, entfernen Sie sie und führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>the rollback of cluster %1 from PostgreSQL %2 to %3 has not finished</source>
@@ -12669,8 +12537,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>hält diese logischen Replikations-Slots zurück: %1</translation>
     </message>
     <message>
-        <source>reset their consumers, and then run howdahctl release-slots</source>
-        <translation>setzen Sie ihre Konsumenten zurück und führen Sie dann howdahctl release-slots aus</translation>
+        <source>reset their consumers, and then run %1</source>
+        <translation>setzen Sie ihre Konsumenten zurück und führen Sie dann %1 aus</translation>
     </message>
     <message>
         <source>Check that the user postgres can connect on %1, then try again.</source>
@@ -12689,8 +12557,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>befördert möglicherweise ein Mitglied, dem eine Bibliothek fehlt; die Datenbanken wurden nicht verglichen</translation>
     </message>
     <message>
-        <source>run howdahctl status first</source>
-        <translation>führen Sie zuerst howdahctl status aus</translation>
+        <source>run %1 first</source>
+        <translation>führen Sie zuerst %1 aus</translation>
     </message>
     <message>
         <source>patronictl edit-config (moves the logical slots from slots to withheld_slots)</source>
@@ -12805,24 +12673,24 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Führen Sie zuerst %1 aus (Desktop-App: Wartung &gt; Major-Upgrade).</translation>
     </message>
     <message>
-        <source>run howdahctl recover instead, which rebuilds etcd and starts the most advanced member first</source>
-        <translation>führen Sie stattdessen howdahctl recover aus; das baut etcd neu auf und startet das Mitglied mit den neuesten Daten zuerst</translation>
+        <source>run %1 instead, which rebuilds etcd and starts the most advanced member first</source>
+        <translation>führen Sie stattdessen %1 aus; das baut etcd neu auf und startet das Mitglied mit den neuesten Daten zuerst</translation>
     </message>
     <message>
-        <source>free space in etcd first with howdahctl recover</source>
-        <translation>geben Sie zuerst mit howdahctl recover Speicherplatz in etcd frei</translation>
+        <source>free space in etcd first with %1</source>
+        <translation>geben Sie zuerst mit %1 Speicherplatz in etcd frei</translation>
     </message>
     <message>
-        <source>run a rolling restart afterward, with howdahctl restart --role any PROJECT</source>
-        <translation>führen Sie danach mit howdahctl restart --role any PROJECT einen rollierenden Neustart aus</translation>
+        <source>run a rolling restart afterward, with %1</source>
+        <translation>führen Sie danach mit %1 einen rollierenden Neustart aus</translation>
     </message>
     <message>
-        <source>the role cannot log in until you run howdahctl rotate PROJECT %1</source>
-        <translation>die Rolle kann sich erst anmelden, wenn Sie howdahctl rotate PROJECT %1 ausführen</translation>
+        <source>the role cannot log in until you run %1</source>
+        <translation>die Rolle kann sich erst anmelden, wenn Sie %1 ausführen</translation>
     </message>
     <message>
-        <source>read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets</source>
-        <translation>lesen Sie die aktuellen Secrets mit howdahctl pull PROJECT --with-secrets von den Hosts</translation>
+        <source>read the current secrets from the hosts with %1</source>
+        <translation>lesen Sie die aktuellen Secrets mit %1 von den Hosts</translation>
     </message>
     <message>
         <source>HAProxy (reload; open sessions are closed after 1 hour)</source>
@@ -12961,8 +12829,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>führen Sie ein Upgrade des Clusters durch, oder setzen Sie security.certificates auf cluster</translation>
     </message>
     <message>
-        <source>Clients that verify the server need the root certificate &quot;%1&quot; before this deployment. Save it with howdahctl connect PROJECT --ca new-ca.pem.</source>
-        <translation>Clients, die den Server prüfen, benötigen vor dieser Bereitstellung das Stammzertifikat „%1“. Speichern Sie es mit howdahctl connect PROJECT --ca new-ca.pem.</translation>
+        <source>Clients that verify the server need the root certificate &quot;%1&quot; before this deployment. Save it with %2.</source>
+        <translation>Clients, die den Server prüfen, benötigen vor dieser Bereitstellung das Stammzertifikat „%1“. Speichern Sie es mit %2.</translation>
     </message>
     <message>
         <source>Trust the roots of PostgreSQL&apos;s certificates</source>
@@ -13021,24 +12889,24 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>in den Secrets fehlt, was %1 vom anderen Standort %2 benötigt (%3)</translation>
     </message>
     <message>
-        <source>Copy it with howdahctl deploy PROJECT --peer FILE.</source>
-        <translation>Kopieren Sie es mit howdahctl deploy PROJECT --peer FILE.</translation>
+        <source>Copy it with %1.</source>
+        <translation>Kopieren Sie es mit %1.</translation>
     </message>
     <message>
         <source>cluster %1 is one of two sites and is not a running primary site, but its project has no peer_site</source>
         <translation>Cluster %1 ist einer von zwei Standorten und kein laufender Primärstandort, aber sein Projekt hat kein peer_site</translation>
     </message>
     <message>
-        <source>Get the current project with howdahctl pull. Only a running primary site can give up its other site.</source>
-        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull. Nur ein laufender Primärstandort kann seinen anderen Standort aufgeben.</translation>
+        <source>Get the current project with %1. Only a running primary site can give up its other site.</source>
+        <translation>Holen Sie das aktuelle Projekt mit %1. Nur ein laufender Primärstandort kann seinen anderen Standort aufgeben.</translation>
     </message>
     <message>
         <source>the project has no peer_site, but the other site of cluster %1 is still running (%2)</source>
         <translation>das Projekt hat kein peer_site, aber der andere Standort von Cluster %1 läuft noch (%2)</translation>
     </message>
     <message>
-        <source>Get the current project with howdahctl pull, or decommission the other site first.</source>
-        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull, oder nehmen Sie zuerst den anderen Standort außer Betrieb.</translation>
+        <source>Get the current project with %1, or decommission the other site first.</source>
+        <translation>Holen Sie das aktuelle Projekt mit %1, oder nehmen Sie zuerst den anderen Standort außer Betrieb.</translation>
     </message>
     <message>
         <source>Remove the other site</source>
@@ -13065,8 +12933,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1 würde die Replikation unterbrechen: Der andere Standort %2 ist nicht erreichbar oder wurde nicht aktualisiert</translation>
     </message>
     <message>
-        <source>Update it first with howdahctl deploy PROJECT --peer FILE.</source>
-        <translation>Aktualisieren Sie ihn zuerst mit howdahctl deploy PROJECT --peer FILE.</translation>
+        <source>Update it first with %1.</source>
+        <translation>Aktualisieren Sie ihn zuerst mit %1.</translation>
     </message>
     <message>
         <source>cluster %1 has no data, so it would start as the standby site of %2, but its project names another source of data</source>
@@ -13137,8 +13005,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>der Backup-Server würde ein widerrufenes Zertifikat mit dem Namen %1 zulassen</translation>
     </message>
     <message>
-        <source>run howdahctl renew PROJECT with backup.from_replica set, which gives the members&apos; certificates new names</source>
-        <translation>führen Sie howdahctl renew PROJECT mit gesetztem backup.from_replica aus, damit die Zertifikate der Mitglieder neue Namen erhalten</translation>
+        <source>run %1 with backup.from_replica set, which gives the members&apos; certificates new names</source>
+        <translation>führen Sie %1 mit gesetztem backup.from_replica aus, damit die Zertifikate der Mitglieder neue Namen erhalten</translation>
     </message>
     <message>
         <source>Set up the backup server</source>
@@ -13169,8 +13037,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1 hat %2 und %3 hat %4, die in der Locale %5 unterschiedlich sortieren können; nach einer Umschaltung könnten Index-Scans vorhandene Zeilen übersehen</translation>
     </message>
     <message>
-        <source>use the OS release of %1; to change the release, deploy a new cluster and move the databases with howdahctl migrate</source>
-        <translation>verwenden Sie die Betriebssystemversion von %1; um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um</translation>
+        <source>use the OS release of %1; to change the release, deploy a new cluster and move the databases with %2</source>
+        <translation>verwenden Sie die Betriebssystemversion von %1; um die Version zu wechseln, stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit %2 um</translation>
     </message>
     <message>
         <source>use the same OS release on all members, or set postgres.locale to C</source>
@@ -13273,8 +13141,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Plugins der logischen Slots erlauben</translation>
     </message>
     <message>
-        <source>set postgres.version to the cluster&apos;s version, and choose a package source that has it for every member, such as pgdg; or deploy a new cluster and move the databases with howdahctl migrate</source>
-        <translation>setzen Sie postgres.version auf die Version des Clusters und wählen Sie eine Paketquelle, die sie für jedes Mitglied hat, etwa pgdg; oder stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit howdahctl migrate um</translation>
+        <source>set postgres.version to the cluster&apos;s version, and choose a package source that has it for every member, such as pgdg; or deploy a new cluster and move the databases with %1</source>
+        <translation>setzen Sie postgres.version auf die Version des Clusters und wählen Sie eine Paketquelle, die sie für jedes Mitglied hat, etwa pgdg; oder stellen Sie einen neuen Cluster bereit und ziehen Sie die Datenbanken mit %1 um</translation>
     </message>
     <message>
         <source>Wait until Patroni has read its configuration</source>
@@ -14409,8 +14277,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>das Passwort der Rolle %1 stimmt nicht mit dem gespeicherten Secret überein</translation>
     </message>
     <message>
-        <source>store the current password as secret &quot;%1&quot;, or set a new one by running howdahctl rotate with that secret name</source>
-        <translation>speichern Sie das aktuelle Passwort als Secret „%1“ oder setzen Sie ein neues, indem Sie howdahctl rotate mit diesem Secret-Namen ausführen</translation>
+        <source>store the current password as secret &quot;%1&quot;, or set a new one by running %2 with that secret name</source>
+        <translation>speichern Sie das aktuelle Passwort als Secret „%1“ oder setzen Sie ein neues, indem Sie %2 mit diesem Secret-Namen ausführen</translation>
     </message>
     <message>
         <source>%1 is using port %2</source>
@@ -15310,8 +15178,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
 <context>
     <name>howdah::Record</name>
     <message>
-        <source>Remove %1 from each host whose record is wrong, and try again. If you are sure that your project and secrets are current, replace all records with howdahctl deploy --overwrite.</source>
-        <translation>Entfernen Sie %1 von jedem Host, dessen Datensatz falsch ist, und versuchen Sie es erneut. Wenn Sie sicher sind, dass Ihr Projekt und Ihre Secrets aktuell sind, ersetzen Sie alle Datensätze mit howdahctl deploy --overwrite.</translation>
+        <source>Remove %1 from each host whose record is wrong, and try again. If you are sure that your project and secrets are current, replace all records with %2.</source>
+        <translation>Entfernen Sie %1 von jedem Host, dessen Datensatz falsch ist, und versuchen Sie es erneut. Wenn Sie sicher sind, dass Ihr Projekt und Ihre Secrets aktuell sind, ersetzen Sie alle Datensätze mit %2.</translation>
     </message>
     <message>
         <source>could not read the deployment record on %1: %2</source>
@@ -15382,12 +15250,12 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>das Projekt und seine Secrets sind veraltet: Eine Bereitstellung würde spätere Änderungen an Cluster %1 rückgängig machen</translation>
     </message>
     <message>
-        <source>Use the cluster&apos;s values in the project, or keep yours with howdahctl deploy --overwrite.</source>
-        <translation>Verwenden Sie im Projekt die Werte des Clusters oder behalten Sie Ihre eigenen mit howdahctl deploy --overwrite.</translation>
+        <source>Use the cluster&apos;s values in the project, or keep yours with %1.</source>
+        <translation>Verwenden Sie im Projekt die Werte des Clusters oder behalten Sie Ihre eigenen mit %1.</translation>
     </message>
     <message>
-        <source>Merge these changes with howdahctl pull PROJECT%1, or undo them deliberately with howdahctl deploy --overwrite.</source>
-        <translation>Führen Sie diese Änderungen mit howdahctl pull PROJECT%1 zusammen oder machen Sie sie mit howdahctl deploy --overwrite bewusst rückgängig.</translation>
+        <source>Merge these changes with %1, or undo them deliberately with %2.</source>
+        <translation>Führen Sie diese Änderungen mit %1 zusammen oder machen Sie sie mit %2 bewusst rückgängig.</translation>
     </message>
     <message>
         <source>The hosts may not have the new secrets until that user completes the deployment.</source>
@@ -15864,8 +15732,8 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Setzen Sie in ~/.ssh/config für den ersten Jump-Host `ProxyJump none`.</translation>
     </message>
     <message>
-        <source>To keep the account from being locked, automatic attempts are suspended. To try now, run howdahctl ping PROJECT.</source>
-        <translation>Damit das Konto nicht gesperrt wird, sind automatische Versuche ausgesetzt. Um es jetzt zu versuchen, führen Sie howdahctl ping PROJECT aus.</translation>
+        <source>To keep the account from being locked, automatic attempts are suspended. To try now, run %1.</source>
+        <translation>Damit das Konto nicht gesperrt wird, sind automatische Versuche ausgesetzt. Um es jetzt zu versuchen, führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>%1 refused the login: your SSH certificate &quot;%2&quot; expired at %3.</source>
@@ -16917,8 +16785,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Die Secrets dieses Projekts lagen im Secret-Manager, aber `%1` findet jetzt keine.</translation>
     </message>
     <message>
-        <source>Check the command and the account that it uses. If the secrets are lost, remove %1 and read them from the hosts with howdahctl pull PROJECT --with-secrets.</source>
-        <translation>Prüfen Sie den Befehl und das Konto, das er verwendet. Sind die Secrets verloren, entfernen Sie %1 und lesen Sie sie mit howdahctl pull PROJECT --with-secrets von den Hosts.</translation>
+        <source>Check the command and the account that it uses. If the secrets are lost, remove %1 and read them from the hosts with %2.</source>
+        <translation>Prüfen Sie den Befehl und das Konto, das er verwendet. Sind die Secrets verloren, entfernen Sie %1 und lesen Sie sie mit %2 von den Hosts.</translation>
     </message>
 </context>
 <context>
@@ -17036,6 +16904,321 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     </message>
 </context>
 <context>
+    <name>howdah::Task</name>
+    <message>
+        <source>Log in again</source>
+        <translation>Erneut anmelden</translation>
+    </message>
+    <message>
+        <source>Review</source>
+        <translation>Überprüfen</translation>
+    </message>
+    <message>
+        <source>Deployment</source>
+        <translation>Bereitstellung</translation>
+    </message>
+    <message>
+        <source>Update both sites</source>
+        <translation>Beide Standorte aktualisieren</translation>
+    </message>
+    <message>
+        <source>Connect</source>
+        <translation>Verbinden</translation>
+    </message>
+    <message>
+        <source>Update project from the cluster</source>
+        <translation>Projekt aus dem Cluster aktualisieren</translation>
+    </message>
+    <message>
+        <source>Monitor</source>
+        <translation>Monitor</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Switchover</source>
+        <translation>Switchover</translation>
+    </message>
+    <message>
+        <source>Cancel switchover</source>
+        <translation>Switchover abbrechen</translation>
+    </message>
+    <message>
+        <source>Cancellation of the switchover</source>
+        <translation>Abbruch des Switchovers</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>Failover</translation>
+    </message>
+    <message>
+        <source>Manual failover</source>
+        <translation>Manuelles Failover</translation>
+    </message>
+    <message>
+        <source>Pause of automatic failover</source>
+        <translation>Pausieren des automatischen Failovers</translation>
+    </message>
+    <message>
+        <source>Resume failover</source>
+        <translation>Failover fortsetzen</translation>
+    </message>
+    <message>
+        <source>Resumption of automatic failover</source>
+        <translation>Fortsetzen des automatischen Failovers</translation>
+    </message>
+    <message>
+        <source>Reinitialize</source>
+        <translation>Neu initialisieren</translation>
+    </message>
+    <message>
+        <source>Reinitialization of %1</source>
+        <translation>Neuinitialisierung von %1</translation>
+    </message>
+    <message>
+        <source>Failover drill</source>
+        <translation>Failover-Übung</translation>
+    </message>
+    <message>
+        <source>Back up now</source>
+        <translation>Backup jetzt erstellen</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Wiederherstellungstest</translation>
+    </message>
+    <message>
+        <source>Point-in-time recovery</source>
+        <translation>Point-in-Time-Recovery</translation>
+    </message>
+    <message>
+        <source>Table recovery</source>
+        <translation>Wiederherstellung einer Tabelle</translation>
+    </message>
+    <message>
+        <source>Recover</source>
+        <translation>Wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Cluster recovery</source>
+        <translation>Wiederherstellung des Clusters</translation>
+    </message>
+    <message>
+        <source>Kept copies</source>
+        <translation>Aufbewahrte Kopien</translation>
+    </message>
+    <message>
+        <source>Maintenance of a kept copy</source>
+        <translation>Wartung einer aufbewahrten Kopie</translation>
+    </message>
+    <message>
+        <source>Release slot</source>
+        <translation>Slot freigeben</translation>
+    </message>
+    <message>
+        <source>Release of replication slots</source>
+        <translation>Freigabe von Replikations-Slots</translation>
+    </message>
+    <message>
+        <source>Restart</source>
+        <translation>Neustart</translation>
+    </message>
+    <message>
+        <source>Restart of %1</source>
+        <translation>Neustart von %1</translation>
+    </message>
+    <message>
+        <source>Rolling restart</source>
+        <translation>Rollierender Neustart</translation>
+    </message>
+    <message>
+        <source>Cancellation of the restart</source>
+        <translation>Abbruch des Neustarts</translation>
+    </message>
+    <message>
+        <source>Configuration reload</source>
+        <translation>Neuladen der Konfiguration</translation>
+    </message>
+    <message>
+        <source>Edit Patroni configuration</source>
+        <translation>Patroni-Konfiguration bearbeiten</translation>
+    </message>
+    <message>
+        <source>Configuration change</source>
+        <translation>Konfigurationsänderung</translation>
+    </message>
+    <message>
+        <source>Start service</source>
+        <translation>Dienst starten</translation>
+    </message>
+    <message>
+        <source>Service start</source>
+        <translation>Start eines Dienstes</translation>
+    </message>
+    <message>
+        <source>Stop service</source>
+        <translation>Dienst stoppen</translation>
+    </message>
+    <message>
+        <source>Service stop</source>
+        <translation>Stopp eines Dienstes</translation>
+    </message>
+    <message>
+        <source>Update packages</source>
+        <translation>Pakete aktualisieren</translation>
+    </message>
+    <message>
+        <source>Package update</source>
+        <translation>Paket-Update</translation>
+    </message>
+    <message>
+        <source>Major upgrade</source>
+        <translation>Major-Upgrade</translation>
+    </message>
+    <message>
+        <source>Upgrade check</source>
+        <translation>Upgrade-Prüfung</translation>
+    </message>
+    <message>
+        <source>Upgrade rehearsal</source>
+        <translation>Generalprobe des Upgrades</translation>
+    </message>
+    <message>
+        <source>Rollback of the major upgrade</source>
+        <translation>Zurückrollen des Major-Upgrades</translation>
+    </message>
+    <message>
+        <source>Rotate passwords</source>
+        <translation>Passwörter wechseln</translation>
+    </message>
+    <message>
+        <source>Renew certificates</source>
+        <translation>Zertifikate erneuern</translation>
+    </message>
+    <message>
+        <source>Rotate the CA</source>
+        <translation>CA wechseln</translation>
+    </message>
+    <message>
+        <source>Databases</source>
+        <translation>Datenbanken</translation>
+    </message>
+    <message>
+        <source>Repair of access</source>
+        <translation>Reparatur des Zugriffs</translation>
+    </message>
+    <message>
+        <source>Add standby site</source>
+        <translation>Standby-Standort hinzufügen</translation>
+    </message>
+    <message>
+        <source>Switch sites</source>
+        <translation>Standorte wechseln</translation>
+    </message>
+    <message>
+        <source>Switch of the primary site</source>
+        <translation>Wechsel des Primärstandorts</translation>
+    </message>
+    <message>
+        <source>Promote this site</source>
+        <translation>Diesen Standort befördern</translation>
+    </message>
+    <message>
+        <source>Promotion of the site</source>
+        <translation>Beförderung des Standorts</translation>
+    </message>
+    <message>
+        <source>Withdraw the promotion</source>
+        <translation>Beförderung zurücknehmen</translation>
+    </message>
+    <message>
+        <source>Withdrawal of the promotion</source>
+        <translation>Rücknahme der Beförderung</translation>
+    </message>
+    <message>
+        <source>Release this site</source>
+        <translation>Diesen Standort freigeben</translation>
+    </message>
+    <message>
+        <source>Release of the site</source>
+        <translation>Freigabe des Standorts</translation>
+    </message>
+    <message>
+        <source>Rebuild the standby site</source>
+        <translation>Standby-Standort neu aufbauen</translation>
+    </message>
+    <message>
+        <source>Rebuild of the standby site</source>
+        <translation>Neuaufbau des Standby-Standorts</translation>
+    </message>
+    <message>
+        <source>Migrate databases</source>
+        <translation>Datenbanken migrieren</translation>
+    </message>
+    <message>
+        <source>Migration check</source>
+        <translation>Prüfung der Migration</translation>
+    </message>
+    <message>
+        <source>Start of the migration</source>
+        <translation>Start der Migration</translation>
+    </message>
+    <message>
+        <source>Cutover of the migration</source>
+        <translation>Umschaltung der Migration</translation>
+    </message>
+    <message>
+        <source>Abort of the migration</source>
+        <translation>Abbruch der Migration</translation>
+    </message>
+    <message>
+        <source>Undo adoption</source>
+        <translation>Übernahme rückgängig machen</translation>
+    </message>
+    <message>
+        <source>Undo of the adoption</source>
+        <translation>Rücknahme der Übernahme</translation>
+    </message>
+    <message>
+        <source>Server certificates</source>
+        <translation>Serverzertifikate</translation>
+    </message>
+    <message>
+        <source>Remove host</source>
+        <translation>Host entfernen</translation>
+    </message>
+    <message>
+        <source>Removal of %1</source>
+        <translation>Entfernen von %1</translation>
+    </message>
+    <message>
+        <source>Decommission cluster</source>
+        <translation>Cluster außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Decommissioning</source>
+        <translation>Außerbetriebnahme</translation>
+    </message>
+    <message>
+        <source>Show setting</source>
+        <translation>Einstellung anzeigen</translation>
+    </message>
+    <message>
+        <source>Operation “%1”</source>
+        <translation>Vorgang „%1“</translation>
+    </message>
+</context>
+<context>
     <name>howdah::Tls</name>
     <message>
         <source>the CA certificate of cluster %1 is not stored on this computer</source>
@@ -17130,16 +17313,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>nur ein mit TLS bereitgestellter Cluster hat eine CA</translation>
     </message>
     <message>
-        <source>if a colleague has deployed this change, get the certificates with howdahctl pull PROJECT --with-secrets. Otherwise add the CA key as secret &quot;%1&quot;. If the key is lost, replace the CA with howdahctl renew PROJECT --authority</source>
-        <translation>falls jemand aus Ihrem Team diese Änderung bereitgestellt hat, holen Sie die Zertifikate mit howdahctl pull PROJECT --with-secrets. Fügen Sie andernfalls den CA-Schlüssel als Secret „%1“ hinzu. Ist der Schlüssel verloren, ersetzen Sie die CA mit howdahctl renew PROJECT --authority</translation>
+        <source>if a colleague has deployed this change, get the certificates with %2. Otherwise add the CA key as secret &quot;%1&quot;. If the key is lost, replace the CA with %3</source>
+        <translation>falls jemand aus Ihrem Team diese Änderung bereitgestellt hat, holen Sie die Zertifikate mit %2. Fügen Sie andernfalls den CA-Schlüssel als Secret „%1“ hinzu. Ist der Schlüssel verloren, ersetzen Sie die CA mit %3</translation>
     </message>
     <message>
         <source>the certificate for %1 cannot be used: %2</source>
         <translation>das Zertifikat für %1 kann nicht verwendet werden: %2</translation>
     </message>
     <message>
-        <source>request a new one with howdahctl certificates PROJECT --request DIRECTORY</source>
-        <translation>beantragen Sie ein neues mit howdahctl certificates PROJECT --request DIRECTORY</translation>
+        <source>request a new one with %1</source>
+        <translation>beantragen Sie ein neues mit %1</translation>
     </message>
     <message>
         <source>it expired at %1</source>
@@ -17186,8 +17369,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 hat kein Zertifikat der Unternehmens-CA</translation>
     </message>
     <message>
-        <source>request and import one with howdahctl certificates. If a colleague has deployed it, run howdahctl pull PROJECT --with-secrets</source>
-        <translation>beantragen und importieren Sie eines mit howdahctl certificates. Hat jemand anderes es bereitgestellt, führen Sie howdahctl pull PROJECT --with-secrets aus</translation>
+        <source>request and import one with %1. If a colleague has deployed it, run %2</source>
+        <translation>beantragen und importieren Sie eines mit %1. Hat jemand anderes es bereitgestellt, führen Sie %2 aus</translation>
     </message>
     <message>
         <source>cluster %1 has no server with TLS</source>
@@ -17202,8 +17385,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>das Zertifikat „%1“ gehört zu einem Schlüssel, der nicht in den Secrets dieses Projekts ist</translation>
     </message>
     <message>
-        <source>have a request from howdahctl certificates signed, and import it with the same secrets</source>
-        <translation>lassen Sie einen Antrag aus howdahctl certificates signieren und importieren Sie ihn mit denselben Secrets</translation>
+        <source>have a request from %1 signed, and import it with the same secrets</source>
+        <translation>lassen Sie einen Antrag aus %1 signieren und importieren Sie ihn mit denselben Secrets</translation>
     </message>
     <message>
         <source>the files contain only CA certificates</source>
@@ -17442,8 +17625,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>pgBackRest hat Erfolg gemeldet, aber das Repository führt kein neues Backup auf</translation>
     </message>
     <message>
-        <source>Check access to the repository with howdahctl check.</source>
-        <translation>Prüfen Sie den Zugriff auf das Repository mit howdahctl check.</translation>
+        <source>Check access to the repository with %1.</source>
+        <translation>Prüfen Sie den Zugriff auf das Repository mit %1.</translation>
     </message>
     <message>
         <source>backed up: %1</source>
@@ -17474,8 +17657,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Cluster %1 hat keinen Leader</translation>
     </message>
     <message>
-        <source>Find the cause with howdahctl status, then deploy again.</source>
-        <translation>Ermitteln Sie die Ursache mit howdahctl status und wiederholen Sie dann die Bereitstellung.</translation>
+        <source>Find the cause with %1, then deploy again.</source>
+        <translation>Ermitteln Sie die Ursache mit %1 und wiederholen Sie dann die Bereitstellung.</translation>
     </message>
     <message>
         <source>every host matches the project, but %1 is not healthy: %2</source>
@@ -17614,8 +17797,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Das Switchover von %1 wurde nicht abgeschlossen</translation>
     </message>
     <message>
-        <source>Check the replicas&apos; lag and nofailover tags with howdahctl status.</source>
-        <translation>Prüfen Sie den Rückstand und die nofailover-Tags der Replikate mit howdahctl status.</translation>
+        <source>Check the replicas&apos; lag and nofailover tags with %1.</source>
+        <translation>Prüfen Sie den Rückstand und die nofailover-Tags der Replikate mit %1.</translation>
     </message>
     <message>
         <source>%1 has become the leader, and this operation would interrupt its service</source>
@@ -17646,8 +17829,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>kein Mitglied von %1 antwortet</translation>
     </message>
     <message>
-        <source>Run howdahctl status to see which hosts are reachable.</source>
-        <translation>Führen Sie howdahctl status aus, um zu sehen, welche Hosts erreichbar sind.</translation>
+        <source>Run %1 to see which hosts are reachable.</source>
+        <translation>Führen Sie %1 aus, um zu sehen, welche Hosts erreichbar sind.</translation>
     </message>
     <message>
         <source>scheduled</source>
@@ -17678,20 +17861,20 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>kein etcd-Mitglied ist intakt</translation>
     </message>
     <message>
-        <source>See howdahctl logs PROJECT HOST --of etcd.</source>
-        <translation>Siehe howdahctl logs PROJECT HOST --of etcd.</translation>
+        <source>See %1.</source>
+        <translation>Siehe %1.</translation>
     </message>
     <message>
-        <source>The cluster is paused. Resume it (howdahctl resume PROJECT), or fail over manually (howdahctl failover PROJECT %1).</source>
-        <translation>Der Cluster ist pausiert. Setzen Sie ihn fort (howdahctl resume PROJECT) oder führen Sie ein manuelles Failover aus (howdahctl failover PROJECT %1).</translation>
+        <source>The cluster is paused. Resume it (%1), or fail over manually (%2).</source>
+        <translation>Der Cluster ist pausiert. Setzen Sie ihn fort (%1) oder führen Sie ein manuelles Failover aus (%2).</translation>
     </message>
     <message>
-        <source>%1 may lack commits that exist only on %2. Bring %2 back online, and run howdahctl recover again. To discard those commits instead: howdahctl failover PROJECT %1</source>
-        <translation>Auf %1 fehlen möglicherweise Commits, die nur auf %2 existieren. Nehmen Sie %2 wieder in Betrieb und führen Sie howdahctl recover erneut aus. Um diese Commits stattdessen zu verwerfen: howdahctl failover PROJECT %1</translation>
+        <source>%1 may lack commits that exist only on %2. Bring %2 back online, and run %3 again. To discard those commits instead: %4</source>
+        <translation>Auf %1 fehlen möglicherweise Commits, die nur auf %2 existieren. Nehmen Sie %2 wieder in Betrieb und führen Sie %3 erneut aus. Um diese Commits stattdessen zu verwerfen: %4</translation>
     </message>
     <message>
-        <source>See howdahctl logs PROJECT %1. If Patroni does not promote the member because it lags too much or was not the synchronous standby, run howdahctl failover PROJECT %1.</source>
-        <translation>Siehe howdahctl logs PROJECT %1. Wenn Patroni das Mitglied nicht befördert, weil sein Rückstand zu groß ist oder es nicht der synchrone Standby war, führen Sie howdahctl failover PROJECT %1 aus.</translation>
+        <source>See %1. If Patroni does not promote the member because it lags too much or was not the synchronous standby, run %2.</source>
+        <translation>Siehe %1. Wenn Patroni das Mitglied nicht befördert, weil sein Rückstand zu groß ist oder es nicht der synchrone Standby war, führen Sie %2 aus.</translation>
     </message>
     <message>
         <source>the cluster has lost its leader</source>
@@ -17722,8 +17905,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>etcd hat nach 90 s kein Quorum</translation>
     </message>
     <message>
-        <source>See howdahctl logs PROJECT HOST --of etcd. If a member&apos;s data directory is corrupt, rename it (mv %1 %1.damaged) and run howdahctl recover again.</source>
-        <translation>Siehe howdahctl logs PROJECT HOST --of etcd. Ist das Datenverzeichnis eines Mitglieds beschädigt, benennen Sie es um (mv %1 %1.damaged) und führen Sie howdahctl recover erneut aus.</translation>
+        <source>See %2. If a member&apos;s data directory is corrupt, rename it (mv %1 %1.damaged) and run %3 again.</source>
+        <translation>Siehe %2. Ist das Datenverzeichnis eines Mitglieds beschädigt, benennen Sie es um (mv %1 %1.damaged) und führen Sie %3 erneut aus.</translation>
     </message>
     <message>
         <source>an etcd member is healthy; the next command runs on its host</source>
@@ -17758,8 +17941,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 repliziert noch nicht vom Leader (Zustand: „%2“)</translation>
     </message>
     <message>
-        <source>Patroni keeps trying. Check with howdahctl status.</source>
-        <translation>Patroni versucht es weiter. Prüfen Sie den Zustand mit howdahctl status.</translation>
+        <source>Patroni keeps trying. Check with %1.</source>
+        <translation>Patroni versucht es weiter. Prüfen Sie den Zustand mit %1.</translation>
     </message>
     <message>
         <source>all members respond, and the leader and timeline are unchanged</source>
@@ -17778,16 +17961,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>; Patroni wurde mit den bisherigen Daten wieder gestartet</translation>
     </message>
     <message>
-        <source>The cluster may be down; run howdahctl recover.</source>
-        <translation>Der Cluster ist möglicherweise ausgefallen; führen Sie howdahctl recover aus.</translation>
+        <source>The cluster may be down; run %1.</source>
+        <translation>Der Cluster ist möglicherweise ausgefallen; führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>The previous data is in %1.</source>
         <translation>Die bisherigen Daten liegen in %1.</translation>
     </message>
     <message>
-        <source>Completed steps remain in effect; howdahctl recover shows the remaining steps.</source>
-        <translation>Abgeschlossene Schritte bleiben wirksam; howdahctl recover zeigt die verbleibenden Schritte.</translation>
+        <source>Completed steps remain in effect; %1 shows the remaining steps.</source>
+        <translation>Abgeschlossene Schritte bleiben wirksam; %1 zeigt die verbleibenden Schritte.</translation>
     </message>
     <message>
         <source>done: %1 is the leader on timeline %2</source>
@@ -17810,8 +17993,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 ist der Leader, aber einige Schritte sind fehlgeschlagen</translation>
     </message>
     <message>
-        <source>Check with howdahctl status; howdahctl recover shows the remaining steps.</source>
-        <translation>Prüfen Sie den Zustand mit howdahctl status; howdahctl recover zeigt die verbleibenden Schritte.</translation>
+        <source>Check with %1; %2 shows the remaining steps.</source>
+        <translation>Prüfen Sie den Zustand mit %1; %2 zeigt die verbleibenden Schritte.</translation>
     </message>
     <message>
         <source>waiting until %1; Howdah must keep running until then</source>
@@ -17834,8 +18017,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Ein Update erfordert Paket-Repositorys, aber dieses Projekt installiert Pakete aus einem Ordner</translation>
     </message>
     <message>
-        <source>Install the newer packages on the hosts, then run howdahctl restart --role any.</source>
-        <translation>Installieren Sie die neueren Pakete auf den Hosts und führen Sie dann howdahctl restart --role any aus.</translation>
+        <source>Install the newer packages on the hosts, then run %1.</source>
+        <translation>Installieren Sie die neueren Pakete auf den Hosts und führen Sie dann %1 aus.</translation>
     </message>
     <message>
         <source>package %1 version %2 has become available since the update was reviewed; nothing was changed</source>
@@ -17914,8 +18097,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 ist keine aufbewahrte Kopie</translation>
     </message>
     <message>
-        <source>List the kept copies with howdahctl copies, and specify one as HOST:PATH.</source>
-        <translation>Listen Sie die aufbewahrten Kopien mit howdahctl copies auf und geben Sie eine als HOST:PATH an.</translation>
+        <source>List the kept copies with %1, and specify one as HOST:PATH.</source>
+        <translation>Listen Sie die aufbewahrten Kopien mit %1 auf und geben Sie eine als HOST:PATH an.</translation>
     </message>
     <message>
         <source>Open %1</source>
@@ -17942,16 +18125,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 wird möglicherweise benötigt, um eine unterbrochene Wiederherstellung abzuschließen oder rückgängig zu machen: Ein Mitglied ist nicht erreichbar, deaktiviert oder ohne Daten</translation>
     </message>
     <message>
-        <source>Run howdahctl recover first.</source>
-        <translation>Führen Sie zuerst howdahctl recover aus.</translation>
+        <source>Run %1 first.</source>
+        <translation>Führen Sie zuerst %1 aus.</translation>
     </message>
     <message>
         <source>%1 is open</source>
         <translation>%1 ist geöffnet</translation>
     </message>
     <message>
-        <source>Close it first (howdahctl copies --close).</source>
-        <translation>Schließen Sie die Kopie zuerst (howdahctl copies --close).</translation>
+        <source>Close it first (%1).</source>
+        <translation>Schließen Sie die Kopie zuerst (%1).</translation>
     </message>
     <message>
         <source>%1 is incomplete, because its restore or removal did not finish</source>
@@ -18118,8 +18301,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>konnte %1 auf %2 nicht entfernen</translation>
     </message>
     <message>
-        <source>The temporary copy %1 is kept; remove it with howdahctl copies --remove.</source>
-        <translation>Die temporäre Kopie %1 wird aufbewahrt; entfernen Sie sie mit howdahctl copies --remove.</translation>
+        <source>The temporary copy %1 is kept; remove it with %2.</source>
+        <translation>Die temporäre Kopie %1 wird aufbewahrt; entfernen Sie sie mit %2.</translation>
     </message>
     <message>
         <source>the recovery on %1 reported no result</source>
@@ -18150,16 +18333,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>; der Cluster hat seine bisherigen Daten, aber %1 ist kein Replikat</translation>
     </message>
     <message>
-        <source>Repeat the in-place restore to continue, or run howdahctl recover to reinitialize %1.</source>
-        <translation>Wiederholen Sie die In-Place-Wiederherstellung, um fortzufahren, oder führen Sie howdahctl recover aus, um %1 neu zu initialisieren.</translation>
+        <source>Repeat the in-place restore to continue, or run %2 to reinitialize %1.</source>
+        <translation>Wiederholen Sie die In-Place-Wiederherstellung, um fortzufahren, oder führen Sie %2 aus, um %1 neu zu initialisieren.</translation>
     </message>
     <message>
         <source>If files remain in %1, a restore to the same target reuses them.</source>
         <translation>Falls in %1 Dateien verbleiben, werden sie bei einer Wiederherstellung mit demselben Ziel wiederverwendet.</translation>
     </message>
     <message>
-        <source>%1 has no backup yet; run howdahctl recover to take it and to start the remaining replicas</source>
-        <translation>%1 hat noch kein Backup; führen Sie howdahctl recover aus, um es zu erstellen und die übrigen Replikate zu starten</translation>
+        <source>%1 has no backup yet; run %2 to take it and to start the remaining replicas</source>
+        <translation>%1 hat noch kein Backup; führen Sie %2 aus, um es zu erstellen und die übrigen Replikate zu starten</translation>
     </message>
     <message>
         <source>restoring backup %1 from repository %2</source>
@@ -18218,16 +18401,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>den erreichbaren Mitgliedern</translation>
     </message>
     <message>
-        <source>Check the members with howdahctl status.</source>
-        <translation>Prüfen Sie die Mitglieder mit howdahctl status.</translation>
+        <source>Check the members with %1.</source>
+        <translation>Prüfen Sie die Mitglieder mit %1.</translation>
     </message>
     <message>
         <source>a restore test is already running on %1</source>
         <translation>auf %1 läuft bereits ein Wiederherstellungstest</translation>
     </message>
     <message>
-        <source>Wait for its result, which howdahctl status shows.</source>
-        <translation>Warten Sie auf das Ergebnis; howdahctl status zeigt es an.</translation>
+        <source>Wait for its result, which %1 shows.</source>
+        <translation>Warten Sie auf das Ergebnis; %1 zeigt es an.</translation>
     </message>
     <message>
         <source>Restore the newest backup and check the data</source>
@@ -18326,16 +18509,16 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 schreiben</translation>
     </message>
     <message>
-        <source>No host that answered has this certificate or key. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable; a host that was reinstalled gets a new certificate after howdahctl renew PROJECT --authority.</source>
-        <translation>Keiner der Hosts, die geantwortet haben, hat dieses Zertifikat oder diesen Schlüssel. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind; ein neu installierter Host erhält nach howdahctl renew PROJECT --authority ein neues Zertifikat.</translation>
+        <source>No host that answered has this certificate or key. Run %1 when all hosts are reachable; a host that was reinstalled gets a new certificate after %2.</source>
+        <translation>Keiner der Hosts, die geantwortet haben, hat dieses Zertifikat oder diesen Schlüssel. Führen Sie %1 aus, wenn alle Hosts erreichbar sind; ein neu installierter Host erhält nach %2 ein neues Zertifikat.</translation>
     </message>
     <message>
-        <source>No host that answered has this passphrase, and the existing backups cannot be read without it. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, or store a new one as &quot;%1&quot; and change the path of the repository.</source>
-        <translation>Keiner der Hosts, die geantwortet haben, hat diese Passphrase, und ohne sie sind die vorhandenen Backups nicht lesbar. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind, oder speichern Sie eine neue als „%1“ und ändern Sie den Pfad des Repositorys.</translation>
+        <source>No host that answered has this passphrase, and the existing backups cannot be read without it. Run %2 when all hosts are reachable, or store a new one as &quot;%1&quot; and change the path of the repository.</source>
+        <translation>Keiner der Hosts, die geantwortet haben, hat diese Passphrase, und ohne sie sind die vorhandenen Backups nicht lesbar. Führen Sie %2 aus, wenn alle Hosts erreichbar sind, oder speichern Sie eine neue als „%1“ und ändern Sie den Pfad des Repositorys.</translation>
     </message>
     <message>
-        <source>No host that answered has this secret. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, or set a new value with howdahctl rotate PROJECT %1.</source>
-        <translation>Keiner der Hosts, die geantwortet haben, hat dieses Secret. Führen Sie howdahctl pull PROJECT --with-secrets aus, wenn alle Hosts erreichbar sind, oder legen Sie mit howdahctl rotate PROJECT %1 einen neuen Wert fest.</translation>
+        <source>No host that answered has this secret. Run %1 when all hosts are reachable, or set a new value with %2.</source>
+        <translation>Keiner der Hosts, die geantwortet haben, hat dieses Secret. Führen Sie %1 aus, wenn alle Hosts erreichbar sind, oder legen Sie mit %2 einen neuen Wert fest.</translation>
     </message>
     <message>
         <source>The previous value of %1 is kept as %2. Do not delete it while backups exist that were encrypted with it.</source>
@@ -18386,8 +18569,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 hat Bereitstellungsdatensätze mehrerer Cluster: %2</translation>
     </message>
     <message>
-        <source>Choose one with howdahctl pull --cluster.</source>
-        <translation>Wählen Sie einen mit howdahctl pull --cluster.</translation>
+        <source>Choose one with %1.</source>
+        <translation>Wählen Sie einen mit %1.</translation>
     </message>
     <message>
         <source>The hosts have no deployment record, so no settings were merged. The next deployment creates one.</source>
@@ -18398,8 +18581,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Cluster %1 hat eine neuere Revision auf einem Host, der im Projekt noch nicht aufgeführt ist</translation>
     </message>
     <message>
-        <source>Pull into a new project file with howdahctl pull --from.</source>
-        <translation>Rufen Sie das Projekt mit howdahctl pull --from in eine neue Projektdatei ab.</translation>
+        <source>Pull into a new project file with %1.</source>
+        <translation>Rufen Sie das Projekt mit %1 in eine neue Projektdatei ab.</translation>
     </message>
     <message>
         <source>%1 names %2, which neither this computer nor the hosts have. Get it from a colleague, and correct the path before you deploy.</source>
@@ -18426,8 +18609,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Cluster %1 kann nicht außer Betrieb genommen werden: im Projekt fehlt gegenüber der letzten Bereitstellung %2</translation>
     </message>
     <message>
-        <source>Update the project with howdahctl pull PROJECT, or add what is missing.</source>
-        <translation>Aktualisieren Sie das Projekt mit howdahctl pull PROJECT oder ergänzen Sie, was fehlt.</translation>
+        <source>Update the project with %1, or add what is missing.</source>
+        <translation>Aktualisieren Sie das Projekt mit %1 oder ergänzen Sie, was fehlt.</translation>
     </message>
     <message>
         <source>Verify archiving</source>
@@ -18600,16 +18783,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 kann nicht entfernt werden: der Host ist der Leader</translation>
     </message>
     <message>
-        <source>Switch over to another member first (howdahctl switchover PROJECT), then remove it.</source>
-        <translation>Führen Sie zuerst ein Switchover zu einem anderen Mitglied durch (howdahctl switchover PROJECT) und entfernen Sie den Host dann.</translation>
+        <source>Switch over to another member first (%1), then remove it.</source>
+        <translation>Führen Sie zuerst ein Switchover zu einem anderen Mitglied durch (%1) und entfernen Sie den Host dann.</translation>
     </message>
     <message>
         <source>cannot remove %1: the cluster is paused, so Patroni would not release its replication slot or choose another synchronous standby</source>
         <translation>%1 kann nicht entfernt werden: der Cluster ist pausiert, daher würde Patroni weder den Replikations-Slot des Hosts freigeben noch einen anderen synchronen Standby wählen</translation>
     </message>
     <message>
-        <source>Resume the cluster first (howdahctl resume PROJECT).</source>
-        <translation>Setzen Sie den Cluster zuerst fort (howdahctl resume PROJECT).</translation>
+        <source>Resume the cluster first (%1).</source>
+        <translation>Setzen Sie den Cluster zuerst fort (%1).</translation>
     </message>
     <message>
         <source>cannot remove %1: a switchover to it is scheduled</source>
@@ -18664,8 +18847,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 kann nicht entfernt werden: der Cluster hat keinen Leader</translation>
     </message>
     <message>
-        <source>Wait for the failover, or run howdahctl recover PROJECT.</source>
-        <translation>Warten Sie auf das Failover oder führen Sie howdahctl recover PROJECT aus.</translation>
+        <source>Wait for the failover, or run %1.</source>
+        <translation>Warten Sie auf das Failover oder führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>Patroni does not list %1 as a member</source>
@@ -18892,24 +19075,24 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Failover-Übung nicht möglich: Cluster %1 ist gestört</translation>
     </message>
     <message>
-        <source>Resolve the problems that howdahctl status reports, then try again.</source>
-        <translation>Beheben Sie die Probleme, die howdahctl status meldet, und versuchen Sie es dann erneut.</translation>
+        <source>Resolve the problems that %1 reports, then try again.</source>
+        <translation>Beheben Sie die Probleme, die %1 meldet, und versuchen Sie es dann erneut.</translation>
     </message>
     <message>
         <source>cannot run a drill: cluster %1 is paused</source>
         <translation>Failover-Übung nicht möglich: Cluster %1 ist pausiert</translation>
     </message>
     <message>
-        <source>Resume automatic failover with howdahctl resume.</source>
-        <translation>Setzen Sie das automatische Failover mit howdahctl resume fort.</translation>
+        <source>Resume automatic failover with %1.</source>
+        <translation>Setzen Sie das automatische Failover mit %1 fort.</translation>
     </message>
     <message>
         <source>cannot run a drill: a switchover is scheduled</source>
         <translation>Failover-Übung nicht möglich: ein Switchover ist geplant</translation>
     </message>
     <message>
-        <source>Wait for it, or cancel it with howdahctl switchover --cancel.</source>
-        <translation>Warten Sie es ab oder brechen Sie es mit howdahctl switchover --cancel ab.</translation>
+        <source>Wait for it, or cancel it with %1.</source>
+        <translation>Warten Sie es ab oder brechen Sie es mit %1 ab.</translation>
     </message>
     <message>
         <source>cannot run a drill: %1 has a pending or scheduled restart</source>
@@ -19032,8 +19215,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Absturz kann nicht simuliert werden: PostgreSQL auf %1 wurde nicht vom Patroni-Dienst gestartet</translation>
     </message>
     <message>
-        <source>Restart the member with howdahctl restart, or run the drill with a switchover.</source>
-        <translation>Starten Sie das Mitglied mit howdahctl restart neu oder führen Sie die Failover-Übung mit einem Switchover durch.</translation>
+        <source>Restart the member with %1, or run the drill with a switchover.</source>
+        <translation>Starten Sie das Mitglied mit %1 neu oder führen Sie die Failover-Übung mit einem Switchover durch.</translation>
     </message>
     <message>
         <source>cannot simulate a crash: the watchdog on %1 may be impossible to disarm (nowayout), and would then reset the host</source>
@@ -19128,8 +19311,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Schreibzugriffe über %1 waren nach dem Leader-Wechsel nicht wieder möglich</translation>
     </message>
     <message>
-        <source>Applications may be affected too. Check the cluster with howdahctl status.</source>
-        <translation>Auch Anwendungen können betroffen sein. Prüfen Sie den Cluster mit howdahctl status.</translation>
+        <source>Applications may be affected too. Check the cluster with %1.</source>
+        <translation>Auch Anwendungen können betroffen sein. Prüfen Sie den Cluster mit %1.</translation>
     </message>
     <message>
         <source>Measure downtime and lost rows</source>
@@ -19180,16 +19363,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Die Bereinigung ist unvollständig: %1</translation>
     </message>
     <message>
-        <source>The cluster has no leader. Run howdahctl status to see why.</source>
-        <translation>Der Cluster hat keinen Leader. Führen Sie howdahctl status aus, um die Ursache zu sehen.</translation>
+        <source>The cluster has no leader. Run %1 to see why.</source>
+        <translation>Der Cluster hat keinen Leader. Führen Sie %1 aus, um die Ursache zu sehen.</translation>
     </message>
     <message>
         <source>%1 is the leader, and the cluster is healthy.</source>
         <translation>%1 ist der Leader, und der Cluster ist intakt.</translation>
     </message>
     <message>
-        <source>%1 is the leader, but the cluster is unhealthy. Run howdahctl status to see why.</source>
-        <translation>%1 ist der Leader, aber der Cluster ist gestört. Führen Sie howdahctl status aus, um die Ursache zu sehen.</translation>
+        <source>%1 is the leader, but the cluster is unhealthy. Run %2 to see why.</source>
+        <translation>%1 ist der Leader, aber der Cluster ist gestört. Führen Sie %2 aus, um die Ursache zu sehen.</translation>
     </message>
     <message>
         <source>To restore the previous leader, switch over to %1.</source>
@@ -19364,16 +19547,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Upgrade nicht möglich: Cluster %1 ist pausiert</translation>
     </message>
     <message>
-        <source>Run howdahctl resume, then upgrade.</source>
-        <translation>Führen Sie howdahctl resume aus und starten Sie dann das Upgrade.</translation>
+        <source>Run %1, then upgrade.</source>
+        <translation>Führen Sie %1 aus und starten Sie dann das Upgrade.</translation>
     </message>
     <message>
         <source>cannot upgrade: cluster %1 is not healthy: %2</source>
         <translation>Upgrade nicht möglich: Cluster %1 ist nicht intakt: %2</translation>
     </message>
     <message>
-        <source>Find the cause with howdahctl status. Every member must be running.</source>
-        <translation>Ermitteln Sie die Ursache mit howdahctl status. Jedes Mitglied muss laufen.</translation>
+        <source>Find the cause with %1. Every member must be running.</source>
+        <translation>Ermitteln Sie die Ursache mit %1. Jedes Mitglied muss laufen.</translation>
     </message>
     <message>
         <source>cannot upgrade: %1 is %2 behind the leader</source>
@@ -19404,16 +19587,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>das letzte Upgrade von Cluster %1 wurde bereits zurückgerollt</translation>
     </message>
     <message>
-        <source>To go back further, to PostgreSQL %1, first remove the copies from before that rollback (howdahctl copies).</source>
-        <translation>Um noch weiter, auf PostgreSQL %1, zurückzugehen, entfernen Sie zuerst die Kopien aus der Zeit vor diesem Zurückrollen (howdahctl copies).</translation>
+        <source>To go back further, to PostgreSQL %1, first remove the copies from before that rollback (%2).</source>
+        <translation>Um noch weiter, auf PostgreSQL %1, zurückzugehen, entfernen Sie zuerst die Kopien aus der Zeit vor diesem Zurückrollen (%2).</translation>
     </message>
     <message>
         <source>cannot roll back cluster %1: no member that can become the leader has intact data from before an upgrade</source>
         <translation>Cluster %1 kann nicht zurückgerollt werden: kein Mitglied, das Leader werden kann, hat intakte Daten aus der Zeit vor einem Upgrade</translation>
     </message>
     <message>
-        <source>List the kept data with howdahctl copies. If it was removed, restore a backup from before the upgrade with howdahctl restore --only-copy.</source>
-        <translation>Listen Sie die aufbewahrten Daten mit howdahctl copies auf. Wenn sie entfernt wurden, stellen Sie mit howdahctl restore --only-copy ein Backup aus der Zeit vor dem Upgrade wieder her.</translation>
+        <source>List the kept data with %1. If it was removed, restore a backup from before the upgrade with %2.</source>
+        <translation>Listen Sie die aufbewahrten Daten mit %1 auf. Wenn sie entfernt wurden, stellen Sie mit %2 ein Backup aus der Zeit vor dem Upgrade wieder her.</translation>
     </message>
     <message>
         <source>check extensions, settings, locales, slots and space; run pg_upgrade --check; restore the schema into a temporary cluster</source>
@@ -19504,8 +19687,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>PostgreSQL wird auf allen Mitgliedern gestoppt, und %1 wird Leader mit dem Datenstand vom %2.</translation>
     </message>
     <message>
-        <source>The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with howdahctl copies.</source>
-        <translation>Die Daten von PostgreSQL %1 werden auf jedem Mitglied aufbewahrt. Um spätere Änderungen daraus zu kopieren, öffnen Sie sie mit howdahctl copies.</translation>
+        <source>The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with %2.</source>
+        <translation>Die Daten von PostgreSQL %1 werden auf jedem Mitglied aufbewahrt. Um spätere Änderungen daraus zu kopieren, öffnen Sie sie mit %2.</translation>
     </message>
     <message>
         <source>These members have no data from before the upgrade, and are reinitialized: %1.</source>
@@ -19572,16 +19755,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Datenbank {database} verwendet TimescaleDB {object}, aber PostgreSQL {to} auf {hosts} hat diese Version nicht</translation>
     </message>
     <message>
-        <source>TimescaleDB must have the same version before and after the upgrade. Run howdahctl update, or install TimescaleDB {object} for PostgreSQL {to}.</source>
-        <translation>TimescaleDB muss vor und nach dem Upgrade dieselbe Version haben. Führen Sie howdahctl update aus oder installieren Sie TimescaleDB {object} für PostgreSQL {to}.</translation>
+        <source>TimescaleDB must have the same version before and after the upgrade. Run %1, or install TimescaleDB {object} for PostgreSQL {to}.</source>
+        <translation>TimescaleDB muss vor und nach dem Upgrade dieselbe Version haben. Führen Sie %1 aus oder installieren Sie TimescaleDB {object} für PostgreSQL {to}.</translation>
     </message>
     <message>
         <source>parameter {object} in {detail} on {hosts} does not exist in PostgreSQL {to}</source>
         <translation>Parameter {object} in {detail} auf {hosts} existiert in PostgreSQL {to} nicht</translation>
     </message>
     <message>
-        <source>Remove it from postgres.parameters and from Patroni&apos;s configuration (howdahctl config), or from that file if it was set there.</source>
-        <translation>Entfernen Sie ihn aus postgres.parameters und aus der Patroni-Konfiguration (howdahctl config) oder aus dieser Datei, falls er dort gesetzt wurde.</translation>
+        <source>Remove it from postgres.parameters and from Patroni&apos;s configuration (%1), or from that file if it was set there.</source>
+        <translation>Entfernen Sie ihn aus postgres.parameters und aus der Patroni-Konfiguration (%1) oder aus dieser Datei, falls er dort gesetzt wurde.</translation>
     </message>
     <message>
         <source>PostgreSQL {to} rejects the configuration on {hosts}: {detail}</source>
@@ -19620,8 +19803,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>{object} auf {hosts} hat {available} frei, aber das Upgrade benötigt {needed}</translation>
     </message>
     <message>
-        <source>Remove old data directories (howdahctl copies), or enlarge the disk.</source>
-        <translation>Entfernen Sie alte Datenverzeichnisse (howdahctl copies) oder vergrößern Sie die Festplatte.</translation>
+        <source>Remove old data directories (%1), or enlarge the disk.</source>
+        <translation>Entfernen Sie alte Datenverzeichnisse (%1) oder vergrößern Sie die Festplatte.</translation>
     </message>
     <message>
         <source>physical replication slot {object} is not carried over</source>
@@ -19652,16 +19835,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>{object} auf {hosts} unterstützt PostgreSQL {to} nicht: {detail}</translation>
     </message>
     <message>
-        <source>Update pgBackRest first (howdahctl update). If the distribution has no newer version, set packages.source to pgdg.</source>
-        <translation>Aktualisieren Sie zuerst pgBackRest (howdahctl update). Wenn die Distribution keine neuere Version hat, setzen Sie packages.source auf pgdg.</translation>
+        <source>Update pgBackRest first (%1). If the distribution has no newer version, set packages.source to pgdg.</source>
+        <translation>Aktualisieren Sie zuerst pgBackRest (%1). Wenn die Distribution keine neuere Version hat, setzen Sie packages.source auf pgdg.</translation>
     </message>
     <message>
         <source>Patroni {object} on {hosts} does not support PostgreSQL {to}, which requires Patroni {detail} or later</source>
         <translation>Patroni {object} auf {hosts} unterstützt PostgreSQL {to} nicht; dafür ist Patroni {detail} oder neuer erforderlich</translation>
     </message>
     <message>
-        <source>Update Patroni first (howdahctl update). If the distribution has no newer version, set packages.source to pgdg.</source>
-        <translation>Aktualisieren Sie zuerst Patroni (howdahctl update). Wenn die Distribution keine neuere Version hat, setzen Sie packages.source auf pgdg.</translation>
+        <source>Update Patroni first (%1). If the distribution has no newer version, set packages.source to pgdg.</source>
+        <translation>Aktualisieren Sie zuerst Patroni (%1). Wenn die Distribution keine neuere Version hat, setzen Sie packages.source auf pgdg.</translation>
     </message>
     <message>
         <source>Howdah does not know whether Patroni {object} supports PostgreSQL {to}</source>
@@ -19748,8 +19931,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>das Aktualisieren der Erweiterungen ist in der Generalprobe fehlgeschlagen: {detail}</translation>
     </message>
     <message>
-        <source>Remove the cause. If that is possible only after the upgrade, run howdahctl update then.</source>
-        <translation>Beseitigen Sie die Ursache. Wenn das erst nach dem Upgrade möglich ist, führen Sie anschließend howdahctl update aus.</translation>
+        <source>Remove the cause. If that is possible only after the upgrade, run %1 then.</source>
+        <translation>Beseitigen Sie die Ursache. Wenn das erst nach dem Upgrade möglich ist, führen Sie anschließend %1 aus.</translation>
     </message>
     <message>
         <source>Remove the cause before the upgrade; otherwise some tables will have no statistics.</source>
@@ -19776,24 +19959,24 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>konnte Repository {object}, dessen Stanza ein Upgrade benötigt, nicht lesen: {detail}</translation>
     </message>
     <message>
-        <source>Test access to the repository with howdahctl check.</source>
-        <translation>Testen Sie den Zugriff auf das Repository mit howdahctl check.</translation>
+        <source>Test access to the repository with %1.</source>
+        <translation>Testen Sie den Zugriff auf das Repository mit %1.</translation>
     </message>
     <message>
         <source>archiving fails at WAL file {object}, so the repository would lack the last changes before the upgrade</source>
         <translation>die Archivierung schlägt bei WAL-Datei {object} fehl, daher würden im Repository die letzten Änderungen vor dem Upgrade fehlen</translation>
     </message>
     <message>
-        <source>Find the cause with howdahctl status.</source>
-        <translation>Ermitteln Sie die Ursache mit howdahctl status.</translation>
+        <source>Find the cause with %1.</source>
+        <translation>Ermitteln Sie die Ursache mit %1.</translation>
     </message>
     <message>
         <source>the cluster has no backup from the last 26 hours</source>
         <translation>der Cluster hat kein Backup aus den letzten 26 Stunden</translation>
     </message>
     <message>
-        <source>Take one with howdahctl backup.</source>
-        <translation>Erstellen Sie eines mit howdahctl backup.</translation>
+        <source>Take one with %1.</source>
+        <translation>Erstellen Sie eines mit %1.</translation>
     </message>
     <message>
         <source>could not read the result of the check on {hosts}</source>
@@ -19808,8 +19991,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Daten aus der Zeit vor dem Upgrade prüfen</translation>
     </message>
     <message>
-        <source>Run howdahctl recover, and then %1 again.</source>
-        <translation>Führen Sie howdahctl recover und dann erneut %1 aus.</translation>
+        <source>Run %2, and then %1 again.</source>
+        <translation>Führen Sie %2 und dann erneut %1 aus.</translation>
     </message>
     <message>
         <source>cannot continue without %1, which is unreachable and was to become the leader</source>
@@ -19920,8 +20103,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Cluster läuft weiterhin mit PostgreSQL %1 und allen seinen Daten.</translation>
     </message>
     <message>
-        <source>The cluster may be paused or down. Run %1 again; if %2 stays unreachable, run howdahctl recover and howdahctl resume.</source>
-        <translation>Der Cluster ist möglicherweise pausiert oder ausgefallen. Führen Sie %1 erneut aus; wenn %2 weiterhin nicht erreichbar ist, führen Sie howdahctl recover und howdahctl resume aus.</translation>
+        <source>The cluster may be paused or down. Run %1 again; if %2 stays unreachable, run %3 and %4.</source>
+        <translation>Der Cluster ist möglicherweise pausiert oder ausgefallen. Führen Sie %1 erneut aus; wenn %2 weiterhin nicht erreichbar ist, führen Sie %3 und %4 aus.</translation>
     </message>
     <message>
         <source>cluster %1 has not been checked for PostgreSQL %2</source>
@@ -19988,12 +20171,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1, aber diese Hosts sind nicht erreichbar: %2</translation>
     </message>
     <message>
-        <source>When they are back, run howdahctl recover.</source>
-        <translation>Wenn sie wieder erreichbar sind, führen Sie howdahctl recover aus.</translation>
+        <source>When they are back, run %1.</source>
+        <translation>Wenn sie wieder erreichbar sind, führen Sie %1 aus.</translation>
     </message>
     <message>
-        <source>When they are back, or have been removed (howdahctl remove), run %1 again.</source>
-        <translation>Wenn sie wieder erreichbar sind oder entfernt wurden (howdahctl remove), führen Sie %1 erneut aus.</translation>
+        <source>When they are back, or have been removed (%2), run %1 again.</source>
+        <translation>Wenn sie wieder erreichbar sind oder entfernt wurden (%2), führen Sie %1 erneut aus.</translation>
     </message>
     <message>
         <source>A recovery kit from before this run has the other version; save a new one.</source>
@@ -20076,8 +20259,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Installieren Sie dort rsync. Suchen Sie bei SELinux mit ausearch -c rsync nach verweigerten Zugriffen.</translation>
     </message>
     <message>
-        <source>Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot again (howdahctl release-slots, if it is in postgres.slots) before starting the writers. Otherwise, resynchronize the consumer.</source>
-        <translation>Stoppen Sie vor dem Upgrade die schreibenden Clients und lassen Sie den Konsumenten aufholen. Legen Sie den Slot danach neu an (howdahctl release-slots, wenn er in postgres.slots steht), bevor Sie die schreibenden Clients starten. Synchronisieren Sie andernfalls den Konsumenten neu.</translation>
+        <source>Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot again (%1, if it is in postgres.slots) before starting the writers. Otherwise, resynchronize the consumer.</source>
+        <translation>Stoppen Sie vor dem Upgrade die schreibenden Clients und lassen Sie den Konsumenten aufholen. Legen Sie den Slot danach neu an (%1, wenn er in postgres.slots steht), bevor Sie die schreibenden Clients starten. Synchronisieren Sie andernfalls den Konsumenten neu.</translation>
     </message>
     <message>
         <source>function {object} of database {database} uses names that PostgreSQL {to} no longer has: {detail}</source>
@@ -20264,12 +20447,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Leader von %1 hat nicht geantwortet, daher fehlen hier möglicherweise seine Publikationen und Subskriptionen. Im Klon wird jede Subskription deaktiviert.</translation>
     </message>
     <message>
-        <source>The CA key of cluster %1 is never copied to a host, and is needed only to add a host or renew a certificate. Replace the CA with three runs of howdahctl renew PROJECT --authority (desktop app: Maintenance &gt; Rotate the CA).</source>
-        <translation>Der CA-Schlüssel von Cluster %1 wird nie auf einen Host kopiert und nur benötigt, um einen Host hinzuzufügen oder ein Zertifikat zu erneuern. Ersetzen Sie die CA mit drei Läufen von howdahctl renew PROJECT --authority (Desktop-App: Wartung &gt; CA wechseln).</translation>
+        <source>The CA key of cluster %1 is never copied to a host, and is needed only to add a host or renew a certificate. Replace the CA with three runs of %2 (desktop app: Maintenance &gt; Rotate the CA).</source>
+        <translation>Der CA-Schlüssel von Cluster %1 wird nie auf einen Host kopiert und nur benötigt, um einen Host hinzuzufügen oder ein Zertifikat zu erneuern. Ersetzen Sie die CA mit drei Läufen von %2 (Desktop-App: Wartung &gt; CA wechseln).</translation>
     </message>
     <message>
-        <source>Save it with howdahctl connect PROJECT --ca new-ca.pem.</source>
-        <translation>Speichern Sie es mit howdahctl connect PROJECT --ca new-ca.pem.</translation>
+        <source>Save it with %1.</source>
+        <translation>Speichern Sie es mit %1.</translation>
     </message>
     <message>
         <source>Writes stop for about %1 to %2 s, and then again for a few seconds</source>
@@ -20284,24 +20467,24 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Danach müssen sich Clients direkt mit dem ursprünglichen Primärserver verbinden. Die Load-Balancer von Howdah und das automatische Failover funktionieren dann nicht mehr.</translation>
     </message>
     <message>
-        <source>The operation may still complete. Check with howdahctl status.</source>
-        <translation>Der Vorgang wird möglicherweise noch abgeschlossen. Prüfen Sie dies mit howdahctl status.</translation>
+        <source>The operation may still complete. Check with %1.</source>
+        <translation>Der Vorgang wird möglicherweise noch abgeschlossen. Prüfen Sie dies mit %1.</translation>
     </message>
     <message>
-        <source>PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications that have it keep working. Store it as &quot;%2&quot; in the secrets, or set a new one with howdahctl rotate PROJECT %2.</source>
-        <translation>PostgreSQL speichert vom Passwort der Rolle %1 nur einen Hash, daher lässt es sich nicht wiederherstellen; Anwendungen, die es kennen, funktionieren weiterhin. Speichern Sie es als „%2“ in den Secrets oder legen Sie mit howdahctl rotate PROJECT %2 ein neues fest.</translation>
+        <source>PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications that have it keep working. Store it as &quot;%2&quot; in the secrets, or set a new one with %3.</source>
+        <translation>PostgreSQL speichert vom Passwort der Rolle %1 nur einen Hash, daher lässt es sich nicht wiederherstellen; Anwendungen, die es kennen, funktionieren weiterhin. Speichern Sie es als „%2“ in den Secrets oder legen Sie mit %3 ein neues fest.</translation>
     </message>
     <message>
-        <source>To shut the cluster down, use howdahctl decommission.</source>
-        <translation>Um den Cluster außer Betrieb zu nehmen, verwenden Sie howdahctl decommission.</translation>
+        <source>To shut the cluster down, use %1.</source>
+        <translation>Um den Cluster außer Betrieb zu nehmen, verwenden Sie %1.</translation>
     </message>
     <message>
         <source>The clients of %1 are disconnected</source>
         <translation>Die Clients von %1 werden getrennt</translation>
     </message>
     <message>
-        <source>To open or remove the copy, use howdahctl copies.</source>
-        <translation>Um die Kopie zu öffnen oder zu entfernen, verwenden Sie howdahctl copies.</translation>
+        <source>To open or remove the copy, use %1.</source>
+        <translation>Um die Kopie zu öffnen oder zu entfernen, verwenden Sie %1.</translation>
     </message>
     <message>
         <source>Writes stop for a few seconds if the leader or a load balancer must restart</source>
@@ -20312,8 +20495,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Clients können sich möglicherweise erst nach dem Ende dieses Laufs verbinden</translation>
     </message>
     <message>
-        <source>To see the space that the kept data takes, or to remove it, use howdahctl copies.</source>
-        <translation>Um den Speicherplatz der aufbewahrten Daten anzuzeigen oder sie zu entfernen, verwenden Sie howdahctl copies.</translation>
+        <source>To see the space that the kept data takes, or to remove it, use %1.</source>
+        <translation>Um den Speicherplatz der aufbewahrten Daten anzuzeigen oder sie zu entfernen, verwenden Sie %1.</translation>
     </message>
     <message>
         <source>The data directories, the kept copies and the backups remain.</source>
@@ -20424,16 +20607,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>die Privilegien auf dem Leader konnten nicht gelesen werden</translation>
     </message>
     <message>
-        <source>find the cause with howdahctl status</source>
-        <translation>ermitteln Sie die Ursache mit howdahctl status</translation>
+        <source>find the cause with %1</source>
+        <translation>ermitteln Sie die Ursache mit %1</translation>
     </message>
     <message>
         <source>no role or database named %1 needs a repair</source>
         <translation>keine Rolle oder Datenbank namens %1 benötigt eine Reparatur</translation>
     </message>
     <message>
-        <source>list the differences with howdahctl users PROJECT</source>
-        <translation>listen Sie die Abweichungen mit howdahctl users PROJECT auf</translation>
+        <source>list the differences with %1</source>
+        <translation>listen Sie die Abweichungen mit %1 auf</translation>
     </message>
     <message>
         <source>Repair the access of %1</source>
@@ -20688,16 +20871,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>die Migration hat %1 Hindernisse</translation>
     </message>
     <message>
-        <source>The copy continues on %1. Follow or abort it with howdahctl migrate PROJECT.</source>
-        <translation>Das Kopieren geht auf %1 weiter. Verfolgen Sie es oder brechen Sie es ab mit howdahctl migrate PROJECT.</translation>
+        <source>The copy continues on %1. Follow or abort it with %2.</source>
+        <translation>Das Kopieren geht auf %1 weiter. Verfolgen Sie es oder brechen Sie es ab mit %2.</translation>
     </message>
     <message>
         <source>%1 cannot open a new connection to the primary site %2</source>
         <translation>%1 kann keine neue Verbindung zum Primärstandort %2 öffnen</translation>
     </message>
     <message>
-        <source>Update both with howdahctl deploy PROJECT --peer FILE.</source>
-        <translation>Aktualisieren Sie beide mit howdahctl deploy PROJECT --peer FILE.</translation>
+        <source>Update both with %1.</source>
+        <translation>Aktualisieren Sie beide mit %1.</translation>
     </message>
     <message>
         <source>the next step of the CA rotation</source>
@@ -20716,8 +20899,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>konnte nicht feststellen, ob %1 oder %2 der Primärstandort ist</translation>
     </message>
     <message>
-        <source>Exactly one site must be a running primary. Check both with howdahctl status. A new standby site needs hosts without a cluster.</source>
-        <translation>Genau ein Standort muss ein laufender Primärstandort sein. Prüfen Sie beide mit howdahctl status. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
+        <source>Exactly one site must be a running primary. Check both with %1. A new standby site needs hosts without a cluster.</source>
+        <translation>Genau ein Standort muss ein laufender Primärstandort sein. Prüfen Sie beide mit %1. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
     </message>
     <message>
         <source>cluster %1 has no running leader, or was not deployed by Howdah</source>
@@ -20800,8 +20983,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>der Primärstandort %1 läuft, daher würden beide Standorte Schreibzugriffe annehmen</translation>
     </message>
     <message>
-        <source>Use howdahctl site PROJECT switch, which loses nothing. If that is impossible, power off the primary site, or block its traffic, and try again.</source>
-        <translation>Verwenden Sie howdahctl site PROJECT switch; dabei geht nichts verloren. Wenn das nicht möglich ist, schalten Sie den Primärstandort aus oder sperren Sie seinen Netzwerkverkehr, und versuchen Sie es erneut.</translation>
+        <source>Use %1, which loses nothing. If that is impossible, power off the primary site, or block its traffic, and try again.</source>
+        <translation>Verwenden Sie %1; dabei geht nichts verloren. Wenn das nicht möglich ist, schalten Sie den Primärstandort aus oder sperren Sie seinen Netzwerkverkehr, und versuchen Sie es erneut.</translation>
     </message>
     <message>
         <source>Promote %1 after a disaster</source>
@@ -20824,8 +21007,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 ist kein Primärstandort, der auf eine Bestätigung wartet</translation>
     </message>
     <message>
-        <source>Check it with howdahctl status. A standby site or a fenced site accepts writes only after howdahctl site PROJECT promote.</source>
-        <translation>Prüfen Sie ihn mit howdahctl status. Ein Standby-Standort oder ein isolierter Standort nimmt erst nach howdahctl site PROJECT promote Schreibzugriffe an.</translation>
+        <source>Check it with %1. A standby site or a fenced site accepts writes only after %2.</source>
+        <translation>Prüfen Sie ihn mit %1. Ein Standby-Standort oder ein isolierter Standort nimmt erst nach %2 Schreibzugriffe an.</translation>
     </message>
     <message>
         <source>Allow the promotion of %1</source>
@@ -20852,16 +21035,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 kann nicht Standby von %2 werden, der nicht der aktuelle Primärstandort ist</translation>
     </message>
     <message>
-        <source>Check both with howdahctl status, and rebuild the site that is not the primary.</source>
-        <translation>Prüfen Sie beide mit howdahctl status, und bauen Sie den Standort neu auf, der nicht der Primärstandort ist.</translation>
+        <source>Check both with %1, and rebuild the site that is not the primary.</source>
+        <translation>Prüfen Sie beide mit %1, und bauen Sie den Standort neu auf, der nicht der Primärstandort ist.</translation>
     </message>
     <message>
         <source>etcd of %1 has no quorum</source>
         <translation>etcd von %1 hat kein Quorum</translation>
     </message>
     <message>
-        <source>Start it with howdahctl recover.</source>
-        <translation>Starten Sie es mit howdahctl recover.</translation>
+        <source>Start it with %1.</source>
+        <translation>Starten Sie es mit %1.</translation>
     </message>
     <message>
         <source>Check the disk space</source>
@@ -20900,8 +21083,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 bedient keine Lesezugriffe, bis alle Daten kopiert sind; %2 wird nicht unterbrochen</translation>
     </message>
     <message>
-        <source>Every member keeps its present data. Open it with howdahctl copies to find transactions that the primary site lacks.</source>
-        <translation>Jedes Mitglied bewahrt seine jetzigen Daten auf. Öffnen Sie sie mit howdahctl copies, um Transaktionen zu finden, die dem Primärstandort fehlen.</translation>
+        <source>Every member keeps its present data. Open it with %1 to find transactions that the primary site lacks.</source>
+        <translation>Jedes Mitglied bewahrt seine jetzigen Daten auf. Öffnen Sie sie mit %1, um Transaktionen zu finden, die dem Primärstandort fehlen.</translation>
     </message>
     <message>
         <source>The site gets a new path in each of its repositories. Its old backups stay in %1, and no longer expire.</source>
@@ -20924,28 +21107,28 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>ein geplanter Wechsel benötigt beide Standorte, aber %1 antwortet nicht</translation>
     </message>
     <message>
-        <source>If the primary site is lost, promote the standby site with howdahctl site PROJECT promote.</source>
-        <translation>Wenn der Primärstandort verloren ist, befördern Sie den Standby-Standort mit howdahctl site PROJECT promote.</translation>
+        <source>If the primary site is lost, promote the standby site with %1.</source>
+        <translation>Wenn der Primärstandort verloren ist, befördern Sie den Standby-Standort mit %1.</translation>
     </message>
     <message>
         <source>the data of %1 and %2 has diverged</source>
         <translation>die Daten von %1 und %2 sind divergiert</translation>
     </message>
     <message>
-        <source>Rebuild the standby site with howdahctl site PROJECT rejoin.</source>
-        <translation>Bauen Sie den Standby-Standort mit howdahctl site PROJECT rejoin neu auf.</translation>
+        <source>Rebuild the standby site with %1.</source>
+        <translation>Bauen Sie den Standby-Standort mit %1 neu auf.</translation>
     </message>
     <message>
-        <source>Check both with howdahctl status.</source>
-        <translation>Prüfen Sie beide mit howdahctl status.</translation>
+        <source>Check both with %1.</source>
+        <translation>Prüfen Sie beide mit %1.</translation>
     </message>
     <message>
         <source>automatic failover is paused at %1</source>
         <translation>das automatische Failover ist bei %1 pausiert</translation>
     </message>
     <message>
-        <source>Resume it with howdahctl resume.</source>
-        <translation>Setzen Sie es mit howdahctl resume fort.</translation>
+        <source>Resume it with %1.</source>
+        <translation>Setzen Sie es mit %1 fort.</translation>
     </message>
     <message>
         <source>%1 and %2 were deployed with different hosts, users or passwords</source>
@@ -20956,8 +21139,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 streamt nicht von %2 oder hat mehr als %3 Rückstand</translation>
     </message>
     <message>
-        <source>Wait until it has caught up; howdahctl status shows its lag.</source>
-        <translation>Warten Sie, bis er aufgeholt hat; howdahctl status zeigt seinen Rückstand.</translation>
+        <source>Wait until it has caught up; %1 shows its lag.</source>
+        <translation>Warten Sie, bis er aufgeholt hat; %1 zeigt seinen Rückstand.</translation>
     </message>
     <message>
         <source>Wait for a running backup, and run a checkpoint</source>
@@ -21020,8 +21203,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Wechsel wurde abgebrochen, und der Primärstandort ist unverändert.</translation>
     </message>
     <message>
-        <source>Run howdahctl site PROJECT switch again to complete the switch.</source>
-        <translation>Führen Sie howdahctl site PROJECT switch erneut aus, um den Wechsel abzuschließen.</translation>
+        <source>Run %1 again to complete the switch.</source>
+        <translation>Führen Sie %1 erneut aus, um den Wechsel abzuschließen.</translation>
     </message>
     <message>
         <source>the primary site is %1, and the standby site is %2</source>
@@ -21036,16 +21219,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Standort %1 hat keinen Leader, den Howdah erreichen kann</translation>
     </message>
     <message>
-        <source>Find the cause with howdahctl status, or start the site with howdahctl recover.</source>
-        <translation>Finden Sie die Ursache mit howdahctl status, oder starten Sie den Standort mit howdahctl recover.</translation>
+        <source>Find the cause with %1, or start the site with %2.</source>
+        <translation>Finden Sie die Ursache mit %1, oder starten Sie den Standort mit %2.</translation>
     </message>
     <message>
         <source>%1 is the standby site, and this operation needs the primary site</source>
         <translation>%1 ist der Standby-Standort, und dieser Vorgang benötigt den Primärstandort</translation>
     </message>
     <message>
-        <source>The standby site %1 stops following, and keeps its data. There is no standby until you rebuild it with howdahctl site PROJECT rejoin, which copies all data.</source>
-        <translation>Der Standby-Standort %1 folgt nicht mehr und behält seine Daten. Es gibt keinen Standby, bis Sie ihn mit howdahctl site PROJECT rejoin neu aufbauen; dabei werden alle Daten kopiert.</translation>
+        <source>The standby site %1 stops following, and keeps its data. There is no standby until you rebuild it with %2, which copies all data.</source>
+        <translation>Der Standby-Standort %1 folgt nicht mehr und behält seine Daten. Es gibt keinen Standby, bis Sie ihn mit %2 neu aufbauen; dabei werden alle Daten kopiert.</translation>
     </message>
     <message>
         <source>Promote %1, and start a full backup</source>
@@ -21064,24 +21247,24 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Cluster %1 hat keinen anderen Standort</translation>
     </message>
     <message>
-        <source>Add a standby site with howdahctl site PROJECT add.</source>
-        <translation>Fügen Sie mit howdahctl site PROJECT add einen Standby-Standort hinzu.</translation>
+        <source>Add a standby site with %1.</source>
+        <translation>Fügen Sie mit %1 einen Standby-Standort hinzu.</translation>
     </message>
     <message>
         <source>Stop the standby site</source>
         <translation>Standby-Standort stoppen</translation>
     </message>
     <message>
-        <source>The copies of the other site&apos;s secrets were out of date. Copy them again with howdahctl deploy PROJECT --peer FILE.</source>
-        <translation>Die Kopien der Secrets des anderen Standorts waren veraltet. Kopieren Sie sie mit howdahctl deploy PROJECT --peer FILE erneut.</translation>
+        <source>The copies of the other site&apos;s secrets were out of date. Copy them again with %1.</source>
+        <translation>Die Kopien der Secrets des anderen Standorts waren veraltet. Kopieren Sie sie mit %1 erneut.</translation>
     </message>
     <message>
         <source>%1 has data, but the project of %2 does not name it as its other site</source>
         <translation>%1 hat Daten, aber das Projekt von %2 nennt ihn nicht als seinen anderen Standort</translation>
     </message>
     <message>
-        <source>Update that project with howdahctl pull, or rebuild a former site with howdahctl site PROJECT rejoin. A new standby site needs hosts without a cluster.</source>
-        <translation>Aktualisieren Sie dieses Projekt mit howdahctl pull, oder bauen Sie einen früheren Standort mit howdahctl site PROJECT rejoin neu auf. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
+        <source>Update that project with %1, or rebuild a former site with %2. A new standby site needs hosts without a cluster.</source>
+        <translation>Aktualisieren Sie dieses Projekt mit %1, oder bauen Sie einen früheren Standort mit %2 neu auf. Ein neuer Standby-Standort benötigt Hosts ohne Cluster.</translation>
     </message>
     <message>
         <source>Until %1 has rejoined, keep clients away from it: it answers queries with old data.</source>
@@ -21092,16 +21275,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>der Wechsel kann weder abgeschlossen noch abgebrochen werden, weil %1 nicht antwortet</translation>
     </message>
     <message>
-        <source>If that site is lost, run howdahctl resume and then howdahctl site PROJECT promote, both with the project of %1.</source>
-        <translation>Wenn dieser Standort verloren ist, führen Sie howdahctl resume und dann howdahctl site PROJECT promote aus, beides mit dem Projekt von %1.</translation>
+        <source>If that site is lost, run %2 and then %3, both with the project of %1.</source>
+        <translation>Wenn dieser Standort verloren ist, führen Sie %2 und dann %3 aus, beides mit dem Projekt von %1.</translation>
     </message>
     <message>
         <source>cluster %1 has another site, but its project has no peer_site</source>
         <translation>Cluster %1 hat einen anderen Standort, aber sein Projekt hat kein peer_site</translation>
     </message>
     <message>
-        <source>Get the current project with howdahctl pull.</source>
-        <translation>Holen Sie das aktuelle Projekt mit howdahctl pull.</translation>
+        <source>Get the current project with %1.</source>
+        <translation>Holen Sie das aktuelle Projekt mit %1.</translation>
     </message>
     <message>
         <source>save the current role passwords</source>
@@ -21128,8 +21311,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 hat keine Beförderung, die sich zurücknehmen lässt: Es wurde nicht ohne %2 befördert, oder jener Standort wurde isoliert</translation>
     </message>
     <message>
-        <source>Check both sites with howdahctl status.</source>
-        <translation>Prüfen Sie beide Standorte mit howdahctl status.</translation>
+        <source>Check both sites with %1.</source>
+        <translation>Prüfen Sie beide Standorte mit %1.</translation>
     </message>
     <message>
         <source>Check that the promotion can be withdrawn</source>
@@ -21156,8 +21339,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 bedient keine Clients, bis es neu aufgebaut ist</translation>
     </message>
     <message>
-        <source>%1 is not fenced when the link returns. Then rebuild this site with howdahctl site PROJECT rejoin.</source>
-        <translation>%1 wird nicht isoliert, wenn die Verbindung zurückkehrt. Bauen Sie diesen Standort dann mit howdahctl site PROJECT rejoin neu auf.</translation>
+        <source>%1 is not fenced when the link returns. Then rebuild this site with %2.</source>
+        <translation>%1 wird nicht isoliert, wenn die Verbindung zurückkehrt. Bauen Sie diesen Standort dann mit %2 neu auf.</translation>
     </message>
     <message>
         <source>Keep the link down until this has finished. If %1 is already fenced, it stays fenced, and no site accepts writes until you promote one.</source>
@@ -21204,8 +21387,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 hat noch kein Passwort. Setzen Sie eines auf dem Leader, mit \password in psql.</translation>
     </message>
     <message>
-        <source>Add %1 to the project with howdahctl users PROJECT --adopt.</source>
-        <translation>Fügen Sie %1 mit howdahctl users PROJECT --adopt zum Projekt hinzu.</translation>
+        <source>Add %1 to the project with %2.</source>
+        <translation>Fügen Sie %1 mit %2 zum Projekt hinzu.</translation>
     </message>
     <message>
         <source>Large objects that were recovered with the table: %1.</source>
@@ -22139,8 +22322,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Setzen Sie backup.type auf s3.</translation>
     </message>
     <message>
-        <source>Specify the device by its stable ID, as shown in the error from `howdahctl plan`.</source>
-        <translation>Geben Sie das Gerät mit seiner stabilen ID an, wie sie in der Fehlermeldung von `howdahctl plan` steht.</translation>
+        <source>Specify the device by its stable ID, as shown in the error from `%1`.</source>
+        <translation>Geben Sie das Gerät mit seiner stabilen ID an, wie sie in der Fehlermeldung von `%1` steht.</translation>
     </message>
     <message>
         <source>it is controlled by the security settings</source>
@@ -25805,8 +25988,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Ausstehender Neustart von %1: %2</translation>
     </message>
     <message>
-        <source>Deployment does not restart members. Run howdahctl restart --role any.</source>
-        <translation>Die Bereitstellung startet keine Mitglieder neu. Führen Sie howdahctl restart --role any aus.</translation>
+        <source>Deployment does not restart members. Run %1.</source>
+        <translation>Die Bereitstellung startet keine Mitglieder neu. Führen Sie %1 aus.</translation>
     </message>
     <message>
         <source>Enter repository keys on the Backups page, the credentials of alert receivers on the Alerting page, the LDAP password under Databases and users, and other passwords on the PostgreSQL or Network page.</source>
@@ -26937,10 +27120,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>No blockers or warnings</source>
         <translation>Keine blockierenden Probleme oder Warnungen</translation>
-    </message>
-    <message>
-        <source>Show setting</source>
-        <translation>Einstellung anzeigen</translation>
     </message>
 </context>
 <context>
@@ -34589,168 +34768,8 @@ Nicht enthalten: %2.</translation>
 <context>
     <name>howdah::ui::Task</name>
     <message>
-        <source>Activity</source>
-        <translation>Aktivität</translation>
-    </message>
-    <message>
-        <source>Back up now</source>
-        <translation>Backup jetzt erstellen</translation>
-    </message>
-    <message>
-        <source>Review</source>
-        <translation>Überprüfen</translation>
-    </message>
-    <message>
-        <source>Edit Patroni configuration</source>
-        <translation>Patroni-Konfiguration bearbeiten</translation>
-    </message>
-    <message>
-        <source>Connect</source>
-        <translation>Verbinden</translation>
-    </message>
-    <message>
-        <source>Kept copies</source>
-        <translation>Aufbewahrte Kopien</translation>
-    </message>
-    <message>
-        <source>Decommission cluster</source>
-        <translation>Cluster außer Betrieb nehmen</translation>
-    </message>
-    <message>
-        <source>Failover</source>
-        <translation>Failover</translation>
-    </message>
-    <message>
-        <source>Undo adoption</source>
-        <translation>Übernahme rückgängig machen</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Update project from the cluster</source>
-        <translation>Projekt aus dem Cluster aktualisieren</translation>
-    </message>
-    <message>
-        <source>Recover</source>
-        <translation>Wiederherstellen</translation>
-    </message>
-    <message>
-        <source>Reinitialize</source>
-        <translation>Neu initialisieren</translation>
-    </message>
-    <message>
-        <source>Release slot</source>
-        <translation>Slot freigeben</translation>
-    </message>
-    <message>
-        <source>Remove host</source>
-        <translation>Host entfernen</translation>
-    </message>
-    <message>
-        <source>Renew certificates</source>
-        <translation>Zertifikate erneuern</translation>
-    </message>
-    <message>
-        <source>Rotate the CA</source>
-        <translation>CA wechseln</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Neustart</translation>
-    </message>
-    <message>
-        <source>Rolling restart</source>
-        <translation>Rollierender Neustart</translation>
-    </message>
-    <message>
-        <source>Point-in-time recovery</source>
-        <translation>Point-in-Time-Recovery</translation>
-    </message>
-    <message>
-        <source>Resume failover</source>
-        <translation>Failover fortsetzen</translation>
-    </message>
-    <message>
-        <source>Rotate passwords</source>
-        <translation>Passwörter wechseln</translation>
-    </message>
-    <message>
-        <source>Start service</source>
-        <translation>Dienst starten</translation>
-    </message>
-    <message>
-        <source>Monitor</source>
-        <translation>Monitor</translation>
-    </message>
-    <message>
-        <source>Stop service</source>
-        <translation>Dienst stoppen</translation>
-    </message>
-    <message>
-        <source>Switchover</source>
-        <translation>Switchover</translation>
-    </message>
-    <message>
-        <source>Cancel switchover</source>
-        <translation>Switchover abbrechen</translation>
-    </message>
-    <message>
-        <source>Update packages</source>
-        <translation>Pakete aktualisieren</translation>
-    </message>
-    <message>
-        <source>Major upgrade</source>
-        <translation>Major-Upgrade</translation>
-    </message>
-    <message>
         <source>“%1”</source>
         <translation>„%1“</translation>
-    </message>
-    <message>
-        <source>Server certificates</source>
-        <translation>Serverzertifikate</translation>
-    </message>
-    <message>
-        <source>Log in again</source>
-        <translation>Erneut anmelden</translation>
-    </message>
-    <message>
-        <source>Databases and users</source>
-        <translation>Datenbanken und Benutzer</translation>
-    </message>
-    <message>
-        <source>Migrate databases</source>
-        <translation>Datenbanken migrieren</translation>
-    </message>
-    <message>
-        <source>Update both sites</source>
-        <translation>Beide Standorte aktualisieren</translation>
-    </message>
-    <message>
-        <source>Add standby site</source>
-        <translation>Standby-Standort hinzufügen</translation>
-    </message>
-    <message>
-        <source>Promote this site</source>
-        <translation>Diesen Standort befördern</translation>
-    </message>
-    <message>
-        <source>Rebuild the standby site</source>
-        <translation>Standby-Standort neu aufbauen</translation>
-    </message>
-    <message>
-        <source>Release this site</source>
-        <translation>Diesen Standort freigeben</translation>
-    </message>
-    <message>
-        <source>Switch sites</source>
-        <translation>Standorte wechseln</translation>
-    </message>
-    <message>
-        <source>Withdraw the promotion</source>
-        <translation>Beförderung zurücknehmen</translation>
     </message>
 </context>
 <context>

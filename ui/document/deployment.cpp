@@ -1,6 +1,7 @@
 #include "ui/document/deployment.h"
 
 #include "core/workflow/deploy/deploy_workflow.h"
+#include "ui/document/tasks.h"
 
 namespace howdah::ui {
 
@@ -16,7 +17,7 @@ void Deployment::complete(RunEnd &end)
     if (const auto *converging = dynamic_cast<const ConvergingWorkflow *>(workflow))
         static_cast<DeploymentResult &>(end) = converging->result();
     if (const auto *deploy = dynamic_cast<const DeployWorkflow *>(workflow); deploy != nullptr && end.status)
-        end.nextStep = deploy->nextStep();
+        end.nextStep = withTaskNames(deploy->nextStep());
 }
 
 } // namespace howdah::ui

@@ -8,9 +8,9 @@
 
 namespace howdah::ui {
 
-QString sentence(const Project &project, QString text)
+QString sentence(const Project &project, const Advice &advice)
 {
-    text = withTaskNames(text);
+    QString text = withTaskNames(advice);
     const QString first = text.section(QLatin1Char(' '), 0, 0);
     const bool isWord = std::all_of(first.begin(), first.end(), [](QChar letter) { return letter.isLower(); });
     if (isWord && !first.isEmpty() && project.findHost(first) == nullptr)
@@ -33,7 +33,7 @@ void showErrorIn(InlineQuestion &card, const Project &project, const Error &erro
     card.setEvidence(shownEvidence(error));
     card.clearButtons();
     for (const Task &task : tasksIn(error.hint))
-        offerTask(*card.addButton(task.title + u'…'), task);
+        offerTask(*card.addButton(task.title() + u'…'), task);
 }
 
 } // namespace howdah::ui

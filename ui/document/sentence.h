@@ -6,7 +6,7 @@
 namespace howdah::ui {
 
 /// Rules begin in small letters, as parts of a terminal's line; this one stands alone. Names of hosts stay as they are.
-[[nodiscard]] QString sentence(const Project &project, QString text);
+[[nodiscard]] QString sentence(const Project &project, const Advice &advice);
 
 /// An error's output without the scripts' "howdah-error" lines, which its message has already put into words.
 [[nodiscard]] QString shownEvidence(const Error &error);

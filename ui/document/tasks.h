@@ -1,28 +1,29 @@
 #pragma once
 
-#include <QEvent>
-#include <QString>
+#include "core/base/task_table.h"
 
-#include <vector>
+#include <QEvent>
 
 class QPushButton;
 class QWidget;
 
-/// Messages of core name `howdahctl` commands. In the desktop app, each command that has a counterpart becomes its name and a button.
-
 namespace howdah::ui {
 
+/// A request to open a task.
 struct Task {
-    QString command;   ///< with the option that selects the task: "recover", "renew --authority"
-    QString title;     ///< translated: "Recover"
+    TaskId id = TaskId::None;
     QString subject{}; ///< a host, a slot or a secret; "" = none
+
+    /// Translated: "Recover".
+    [[nodiscard]] QString title() const { return taskTitle(id); }
     bool operator==(const Task &) const = default;
 };
 
-/// In the order of the text, each once.
-[[nodiscard]] std::vector<Task> tasksIn(const QString &text);
-/// "Run howdahctl reinit PROJECT pg2." becomes "Run “Reinitialize” (pg2).".
-[[nodiscard]] QString withTaskNames(const QString &text);
+/// The tasks that get a button, each title once.
+[[nodiscard]] std::vector<Task> tasksIn(const Advice &advice);
+/// "Run howdahctl reinit PROJECT pg2." becomes "Run “Reinitialize” (pg2).". In a text without tasks, such as an effect of an
+/// operation or a hint in an old run log, only the commands of taskTable() are replaced, and their arguments stay.
+[[nodiscard]] QString withTaskNames(const Advice &advice);
 
 /// Is posted to the main window.
 class TaskEvent final : public QEvent {

@@ -5,6 +5,7 @@
 #include "core/cluster/status/cluster_operation.h"
 #include "core/plan/context.h"
 #include "ui/document/connection_dialog.h"
+#include "ui/document/tasks.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
 #include "ui/monitor/backups/restore_test_dialog.h"
@@ -217,7 +218,7 @@ void MonitorActions::judge(QAction *action, const OperationForecast &seen) const
     QString why = obstacle(seen);
     const bool off = !why.isEmpty();
     if (off && seen.refused && why == seen.refused->what && !seen.refused->hint.isEmpty())
-        why += QStringLiteral(": ") + seen.refused->hint;
+        why += QStringLiteral(": ") + withTaskNames(seen.refused->hint);
     action->setEnabled(!off);
     action->setToolTip(off ? why : seen.title);
 }

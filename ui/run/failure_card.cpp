@@ -198,7 +198,7 @@ void FailureCard::show(qsizetype number)
     task_->setVisible(!tasks.empty());
     task_->disconnect(task_);
     if (!tasks.empty()) {
-        task_->setText(tasks.front().title + u'…');
+        task_->setText(tasks.front().title() + u'…');
         offerTask(*task_, tasks.front());
     }
     fixWord_->setVisible(!failure.error.hint.isEmpty());

@@ -36,6 +36,14 @@ QStringList detailsOf(const RunEnd &end)
                : end.details + QStringList{RunResult::tr("The run log is incomplete: %1").arg(end.runLogError)};
 }
 
+/// The summary keeps the tasks of the details.
+Advice detailAdvice(const RunEnd &end)
+{
+    Advice details = detailsOf(end).join(u'\n');
+    details.tasks = end.summary.tasks;
+    return details;
+}
+
 } // namespace
 
 RunResult::RunResult(Workspace &workspace, QWidget *parent)
@@ -80,7 +88,7 @@ void RunResult::showFailures(const Run &run, std::vector<Failure> failures)
         if (Failure &first = failures.front(); !isDeployment || first.step.isEmpty()) {
             first.error = *end->error;
             first.error.what = sentence(run.compared()->project, first.error.what);
-            first.error.hint = (QStringList{first.error.hint} + detailsOf(*end)).join(u'\n').trimmed();
+            first.error.hint = joinAdvice({first.error.hint, detailAdvice(*end)}, u'\n');
         }
     }
     if (std::exchange(isFinal_, end.has_value()) != end.has_value() || failures.size() != failures_->failures().size())
@@ -102,14 +110,15 @@ void RunResult::showEnd(const Run &run, const RunEnd &end, const RunTimeline &ti
     if (end.isProven()) {
         showVerified(project, end);
     } else if (end.hasSucceeded()) {
-        show(end.isFromLog ? Tone::Neutral : Tone::Ok, sentence(project, end.summary), detailsOf(end));
+        show(end.isFromLog ? Tone::Neutral : Tone::Ok, sentence(project, end.summary), detailAdvice(end));
     } else if (wasStopped(end)) {
         showStopped(run, end, timeline);
     } else if (isDeployment && isUnconfirmed(end, true)) {
         showUnverified(project, end);
     } else if (!isDeployment && isUnconfirmed(end, false)) {
         const Error error = end.error.value_or(Error());
-        show(Tone::Warn, sentence(project, error.what), QStringList{error.evidence, error.hint} + detailsOf(end));
+        show(Tone::Warn, sentence(project, error.what),
+             joinAdvice({error.evidence, error.hint, detailAdvice(end)}, u'\n'));
     }
     if (const std::optional<Run::FollowUp> &next = run.followUp()) {
         if (result_->isHidden())
@@ -118,13 +127,11 @@ void RunResult::showEnd(const Run &run, const RunEnd &end, const RunTimeline &ti
     }
 }
 
-void RunResult::show(Tone tone, const QString &headline, QStringList lines)
+void RunResult::show(Tone tone, const QString &headline, const Advice &detail)
 {
-    lines.removeAll(QString());
-    const QString detail = lines.join(u'\n');
     result_->setResult(tone, headline, withTaskNames(detail), {});
     for (const Task &task : tasksIn(detail))
-        offerTask(*result_->addButton(task.title + u'…'), task);
+        offerTask(*result_->addButton(task.title() + u'…'), task);
     result_->show();
 }
 
@@ -132,24 +139,24 @@ void RunResult::showStopped(const Run &run, const RunEnd &end, const RunTimeline
 {
     const Error error = end.error.value_or(Error());
     if (&run != &workspace_.deployment) {
-        show(Tone::Warn, sentence(run.compared()->project, error.what), QStringList{error.hint} + detailsOf(end));
+        show(Tone::Warn, sentence(run.compared()->project, error.what),
+             joinAdvice({error.hint, detailAdvice(end)}, u'\n'));
         return;
     }
     show(Tone::Warn,
          end.run && end.run->outOfTime ? tr("The time limit was reached. No host was left partially changed")
                                        : tr("You stopped the run"),
-         {remainingText(timeline)});
+         remainingText(timeline));
     offerResume(tr("Resume"));
 }
 
 void RunResult::showVerified(const Project &project, const RunEnd &end)
 {
     result_->setResult(Tone::Ok, tr("%1 is running and verified").arg(project.cluster),
-                       withTaskNames((QStringList{end.nextStep} + detailsOf(end)).join(u'\n').trimmed()),
-                       proofLines(project, end));
+                       withTaskNames(joinAdvice({end.nextStep, detailAdvice(end)}, u'\n')), proofLines(project, end));
     if (offersMonitor_) {
         QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
-        offerTask(*monitor, {QStringLiteral("status"), {}});
+        offerTask(*monitor, {TaskId::Status});
         monitor->setDefault(true);
     }
     connect(result_->addButton(tr("Connect…")), &QPushButton::clicked, this,
@@ -162,7 +169,7 @@ void RunResult::showVerified(const Project &project, const RunEnd &end)
 void RunResult::showUnverified(const Project &project, const RunEnd &end)
 {
     const Error error = end.error.value_or(Error());
-    QStringList detail{sentence(project, error.what), sentence(project, error.hint), withTaskNames(end.nextStep)};
+    QStringList detail{sentence(project, error.what), sentence(project, error.hint), end.nextStep};
     detail.removeAll(QString());
     result_->setResult(Tone::Warn, tr("All steps succeeded, but verification is incomplete"), detail.join(u' '),
                        end.left ? proofLines(project, end) : std::vector<ProofLine>());

@@ -36,7 +36,7 @@ private:
     void showStopped(const Run &run, const RunEnd &end, const RunTimeline &timeline);
     void showVerified(const Project &project, const RunEnd &end);
     void showUnverified(const Project &project, const RunEnd &end);
-    void show(Tone tone, const QString &headline, QStringList lines);
+    void show(Tone tone, const QString &headline, const Advice &detail);
     void offerResume(const QString &text);
     void offerReport();
 

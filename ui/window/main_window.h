@@ -88,7 +88,6 @@ private:
     void connectRuns();
     void fillSwitcher();
     void openTask(const Task &task);
-    [[nodiscard]] QAction *actionFor(const Task &task) const;
     void saveBeforeDeploy(const std::function<void()> &deploy);
     void connectWork();
     void showStart();

@@ -11,8 +11,6 @@
 #include "ui/window/status_line.h"
 #include "ui/wizard/setup_view.h"
 
-#include <map>
-
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -23,71 +21,72 @@ void MainWindow::customEvent(QEvent *event)
         openTask(request->task);
 }
 
-QAction *MainWindow::actionFor(const Task &task) const
-{
-    const MonitorActions &actions = monitor_->actions();
-    const std::map<QStringView, QAction *> known{
-        {u"activity", actions.activity},
-        {u"backup", actions.backUp},
-        {u"config", actions.configure},
-        {u"connect", actions.clients},
-        {u"copies", actions.keptCopies},
-        {u"failover", actions.failover},
-        {u"logs", task.subject.isEmpty() ? actions.allLogs : actions.logs},
-        {u"migrate", actions.migrate},
-        {u"recover", actions.recover},
-        {u"reinit", actions.reinitialize},
-        {u"release-slots", actions.releaseSlot},
-        {u"restart", actions.restart},
-        {u"restore", actions.restore},
-        {u"start", actions.services},
-        {u"stop", actions.services},
-        {u"switchover", actions.switchover},
-        {u"switchover --cancel", actions.cancelSwitchover},
-        {u"upgrade", actions.upgrade},
-        {u"users", actions.users},
-        {u"resume", workspace_->monitor.status().paused ? actions.pause : nullptr}};
-    const auto found = known.find(task.command);
-    return found == known.end() ? nullptr : found->second;
-}
-
+// The switch has no default, so a task that the window cannot open does not compile.
 void MainWindow::openTask(const Task &task)
 {
-    const std::map<QStringView, Maintenance> maintenance{
-        {u"decommission", Maintenance::Decommission}, {u"give-back", Maintenance::GiveBack},
-        {u"renew", Maintenance::RenewCertificates},   {u"renew --authority", Maintenance::RotateAuthority},
-        {u"rotate", Maintenance::RotatePasswords},    {u"update", Maintenance::Update}};
-    if (const auto found = maintenance.find(task.command); found != maintenance.end()) {
-        flow_->open(found->second);
-    } else if (QAction *ofSites = sites_->actionFor(task.command)) {
-        if (ofSites->isEnabled())
-            ofSites->trigger();
-        else
-            status_->say(State::Warning, QStringLiteral("%1: %2").arg(task.title, ofSites->toolTip()));
-    } else if (task.command == u"remove") {
-        flow_->removeHost({task.subject});
-    } else if (task.command == u"field") {
-        setup_->showField(task.subject);
-    } else if (task.command == u"certificates") {
-        setup_->showField(QStringLiteral("security.certificates"));
-    } else if (task.command == u"ping") {
-        workspace_->monitor.lookAgain();
-    } else if (task.command == u"pull") {
-        menu_->file().pull->trigger();
-    } else if (task.command == u"check" || task.command == u"deploy" || task.command == u"plan") {
-        Q_EMIT monitor_->actions().reviewRequested();
-    } else {
+    MonitorActions &actions = monitor_->actions();
+    const auto isEnabled = [&](const QAction *action) {
+        if (!action->isEnabled())
+            status_->say(State::Warning, QStringLiteral("%1: %2").arg(task.title(), action->toolTip()));
+        return action->isEnabled();
+    };
+    const auto inMonitor = [&](QAction *action) {
         if (stack_->currentWidget() != monitor_)
             showMonitor();
         if (workspace_->monitor.project().findHost(task.subject) != nullptr)
             monitor_->select(task.subject);
-        QAction *action = actionFor(task);
-        if (task.command == u"restart --role")
-            monitor_->actions().restartAll();
-        else if (action != nullptr && !action->isEnabled())
-            status_->say(State::Warning, QStringLiteral("%1: %2").arg(task.title, action->toolTip()));
-        else if (action != nullptr)
-            monitor_->actions().trigger(action, task.subject);
+        if (action != nullptr && isEnabled(action))
+            actions.trigger(action, task.subject);
+    };
+    const auto ofSites = [&](const char *key) {
+        if (QAction *action = sites_->actionFor(QLatin1String(key)); isEnabled(action))
+            action->trigger();
+    };
+    switch (task.id) {
+    case TaskId::None: return;
+    case TaskId::Activity: return inMonitor(actions.activity);
+    case TaskId::Backup: return inMonitor(actions.backUp);
+    case TaskId::CancelSwitchover: return inMonitor(actions.cancelSwitchover);
+    case TaskId::Config: return inMonitor(actions.configure);
+    case TaskId::Connect: return inMonitor(actions.clients);
+    case TaskId::Copies: return inMonitor(actions.keptCopies);
+    case TaskId::Failover: return inMonitor(actions.failover);
+    case TaskId::Migrate: return inMonitor(actions.migrate);
+    case TaskId::Recover: return inMonitor(actions.recover);
+    case TaskId::Reinit: return inMonitor(actions.reinitialize);
+    case TaskId::ReleaseSlots: return inMonitor(actions.releaseSlot);
+    case TaskId::Restart: return inMonitor(actions.restart);
+    case TaskId::Restore: return inMonitor(actions.restore);
+    case TaskId::Switchover: return inMonitor(actions.switchover);
+    case TaskId::Upgrade: return inMonitor(actions.upgrade);
+    case TaskId::Users: return inMonitor(actions.users);
+    case TaskId::Start:
+    case TaskId::Stop: return inMonitor(actions.services);
+    case TaskId::Logs: return inMonitor(task.subject.isEmpty() ? actions.allLogs : actions.logs);
+    case TaskId::Resume: return inMonitor(workspace_->monitor.status().paused ? actions.pause : nullptr);
+    case TaskId::Status: return inMonitor(nullptr);
+    case TaskId::RollingRestart: inMonitor(nullptr); return actions.restartAll();
+    case TaskId::Decommission: return flow_->open(Maintenance::Decommission);
+    case TaskId::GiveBack: return flow_->open(Maintenance::GiveBack);
+    case TaskId::Renew: return flow_->open(Maintenance::RenewCertificates);
+    case TaskId::RotateAuthority: return flow_->open(Maintenance::RotateAuthority);
+    case TaskId::Rotate: return flow_->open(Maintenance::RotatePasswords);
+    case TaskId::Update: return flow_->open(Maintenance::Update);
+    case TaskId::Remove: return flow_->removeHost({task.subject});
+    case TaskId::DeployBothSites: return ofSites("deploy --peer");
+    case TaskId::SiteAdd: return ofSites("site add");
+    case TaskId::SitePromote: return ofSites("site promote");
+    case TaskId::SiteRejoin: return ofSites("site rejoin");
+    case TaskId::SiteRelease: return ofSites("site release");
+    case TaskId::SiteSwitch: return ofSites("site switch");
+    case TaskId::SiteWithdraw: return ofSites("site withdraw");
+    case TaskId::ShowSetting: return setup_->showField(task.subject);
+    case TaskId::Certificates: return setup_->showField(QStringLiteral("security.certificates"));
+    case TaskId::Ping: return workspace_->monitor.lookAgain();
+    case TaskId::Pull: return menu_->file().pull->trigger();
+    case TaskId::Check:
+    case TaskId::Deploy:
+    case TaskId::Plan: return Q_EMIT actions.reviewRequested();
     }
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/held_election.h"
 #include "core/facts/postgres/other_servers.h"
@@ -12,7 +13,7 @@ namespace howdah {
 
 namespace {
 
-Alert about(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const QString &next)
+Alert about(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const Advice &next)
 {
     return {kind, level, {}, {}, what, cause, next, {}, false};
 }
@@ -126,7 +127,7 @@ std::optional<Alert> notDeployed(const AlertInput &input)
     }
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
                  AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},
-                 AlertText::tr("Deploy it with howdahctl deploy."));
+                 advise(AlertText::tr("Deploy it with %1."), {taskCommand(TaskId::Deploy)}));
 }
 
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
@@ -160,7 +161,7 @@ void addStore(const AlertSight &sight, std::vector<Alert> &found)
     found.push_back(alert);
 }
 
-QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> &held)
+Advice wayToALeader(const AlertSight &sight, const std::optional<HeldElection> &held)
 {
     const ClusterStatus &status = sight.input.status;
     if (held)
@@ -168,11 +169,12 @@ QString wayToALeader(const AlertSight &sight, const std::optional<HeldElection> 
     if (status.etcd.spare() < 0)
         return AlertText::tr("Bring the etcd members back online. Patroni then elects a leader automatically.");
     if (status.etcd.isFull())
-        return AlertText::tr("Free space in etcd with howdahctl recover.");
+        return advise(AlertText::tr("Free space in etcd with %1."), {taskCommand(TaskId::Recover)});
     if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
-        return AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
-                   .arg(unmounted->host)
-               + QLatin1Char(' ') + unmounted->next;
+        return joinAdvice(
+            {AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
+                 .arg(unmounted->host),
+             unmounted->next});
     if (status.paused)
         return AlertText::tr("Resume automatic failover, or fail over manually.");
     if (noCandidateHasWatchdog(status))
@@ -259,7 +261,7 @@ void addFullEtcd(const EtcdStatus &etcd, std::vector<Alert> &found)
                       : AlertText::tr("alarm %1 on %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
     found.push_back(about(AlertKind::EtcdAlarm, AlertLevel::Problem,
                           AlertText::tr("etcd is out of space and rejects writes, so failover is not possible."), cause,
-                          AlertText::tr("Free space in etcd with howdahctl recover.")));
+                          advise(AlertText::tr("Free space in etcd with %1."), {taskCommand(TaskId::Recover)})));
 }
 
 /// "; pg2 says: …" of each that has said something.
@@ -296,11 +298,11 @@ void addLostQuorum(const AlertSight &sight, std::vector<Alert> &found)
             .arg(etcd.voters.size())
             .arg(etcd.needed()),
         effect + QStringLiteral("; ") + cause,
-        areApart ? AlertText::tr("Allow connections between the etcd members on TCP port %1.")
-                       .arg(sight.input.project.etcd.peerPort)
-                 : AlertText::tr("Start etcd on %1; no other action is needed once quorum is restored. If the loss is "
-                                 "permanent, use howdahctl recover.")
-                       .arg(who)));
+        areApart ? Advice(AlertText::tr("Allow connections between the etcd members on TCP port %1.")
+                              .arg(sight.input.project.etcd.peerPort))
+                 : advise(AlertText::tr("Start etcd on %1; no other action is needed once quorum is restored. If the "
+                                        "loss is permanent, use %2."),
+                          {who, taskCommand(TaskId::Recover)})));
 }
 
 } // namespace

@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/status/member_detail.h"
 
 namespace howdah {
@@ -22,10 +23,9 @@ Alert brokenServer(const QString &member, const LoginFault &fault)
         lostMemory
             ? AlertText::tr("the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)")
             : AlertText::tr("Patroni does not detect the failure because it reuses an existing connection"),
-        (lostMemory
-             ? AlertText::tr("Restart PostgreSQL: howdahctl restart PROJECT %1.")
-             : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: howdahctl restart PROJECT %1."))
-            .arg(member));
+        advise(lostMemory ? AlertText::tr("Restart PostgreSQL: %1.")
+                          : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: %1."),
+               {taskCommand(TaskId::Restart, "PROJECT %1", member)}));
 }
 
 /// Why a login came to nothing that PostgreSQL should have answered.

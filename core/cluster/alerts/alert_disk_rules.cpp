@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/restore_reserve.h"
 #include "core/project/layout/disk_layout.h"
@@ -22,9 +23,9 @@ QString causeOfFilling(const HostFacts &facts, const Mount &mount)
         causes << AlertText::tr("replication slot %1 retains %2 of WAL that its consumer has not read")
                       .arg(facts.live->slot->name, bytesText(facts.live->slot->bytes));
     if (!facts.oldCopies.isEmpty())
-        causes << AlertText::tr("old data directories are using space (%1); remove those that you no longer need with "
-                                "howdahctl copies")
-                      .arg(facts.oldCopies.join(QStringLiteral(", ")));
+        causes << advise(
+            AlertText::tr("old data directories are using space (%1); remove those that you no longer need with %2"),
+            {facts.oldCopies.join(QStringLiteral(", ")), taskCommand(TaskId::Copies)});
     return causes.join(QStringLiteral("; "));
 }
 

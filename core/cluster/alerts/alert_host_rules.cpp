@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/facts/host/clock_skew.h"
 
 #include <algorithm>
@@ -97,10 +98,14 @@ void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
                            .arg(certificate.host, certificate.file, spanText(left))
                      : AlertText::tr("%1: certificate %2 has expired.").arg(certificate.host, certificate.file),
             {},
-            certificate.isCompany ? AlertText::tr("Request and import new certificates with howdahctl certificates, "
-                                                  "then deploy. Replication also depends on them.")
-            : certificate.isOwn   ? AlertText::tr("Deploy again to renew the certificate.")
-                                  : AlertText::tr("Add a new certificate to the project, then deploy again."));
+            certificate.isCompany
+                ? advise(
+                    AlertText::tr(
+                        "Request and import new certificates with %1, then deploy. Replication also depends on them."),
+                    {taskCommand(TaskId::Certificates)})
+                : Advice(certificate.isOwn
+                             ? AlertText::tr("Deploy again to renew the certificate.")
+                             : AlertText::tr("Add a new certificate to the project, then deploy again.")));
         alert.subject = certificate.host + certificate.file;
         found.push_back(alert);
     }

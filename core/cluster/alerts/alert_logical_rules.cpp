@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/sql_text.h"
+#include "core/base/task_table.h"
 #include "core/project/availability/withheld_slots.h"
 
 namespace howdah {
@@ -14,10 +15,11 @@ Alert withheldSlotAlert(const LogicalSlot &slot, bool exists)
                 AlertText::tr("Replication slot %1 of database %2 is withheld.").arg(slot.name, slot.database),
                 AlertText::tr("after a restore, upgrade, rollback or site promotion, its consumer would have skipped "
                               "rows without an error"),
-                AlertText::tr("Reset the consumer, and then run howdahctl release-slots PROJECT %1.").arg(slot.name));
+                advise(AlertText::tr("Reset the consumer, and then run %1."),
+                       {taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name)}));
     if (exists) { // recover has reverted an interrupted restore, or the consumer has created the slot
         alert.cause = AlertText::tr("it exists on the leader, but does not move to a new one");
-        alert.next = AlertText::tr("Run howdahctl release-slots PROJECT %1.").arg(slot.name);
+        alert.next = advise(AlertText::tr("Run %1."), {taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name)});
     }
     alert.subject = slot.name;
     return alert;

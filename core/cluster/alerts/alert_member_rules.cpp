@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/member_report.h"
@@ -101,9 +102,9 @@ void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::v
                     : AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
                           .arg(member.name, status.leader),
                 cause,
-                AlertText::tr("Stop the member now: howdahctl stop PROJECT %1 patroni. Its data is not "
-                              "changed; save any rows that exist only there before you start it again.")
-                    .arg(member.name)));
+                advise(AlertText::tr("Stop the member now: %1. Its data is not changed; save any rows that exist only "
+                                     "there before you start it again."),
+                       {taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name)})));
 }
 
 void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -118,9 +119,9 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
             alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
                     AlertText::tr("Patroni on %1 is running but not responding.").arg(member.name),
                     AlertText::tr("PostgreSQL on this member keeps its current state and is no longer managed"),
-                    AlertText::tr(
-                        "Restart Patroni: howdahctl stop PROJECT %1 patroni, then howdahctl start PROJECT %1 patroni.")
-                        .arg(member.name)));
+                    advise(AlertText::tr("Restart Patroni: %1, then %2."),
+                           {taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name),
+                            taskCommand(TaskId::Start, "PROJECT %1 patroni", member.name)})));
         return;
     }
     const QString words = lastWordsOf(sight.input, member.name);
@@ -209,10 +210,12 @@ void addAhead(const AlertSight &sight, std::vector<Alert> &found)
             AlertText::tr("%1 has diverged: it is %2 ahead of the leader.").arg(member.name, bytesText(*member.ahead)),
             AlertText::tr("the member has written its own WAL and is not replicating; if the leader fails now, it is "
                           "promoted without the latest commits"),
-            othersFollow ? AlertText::tr("Reinitialize the member now: howdahctl reinit PROJECT %1.").arg(member.name)
-                         : AlertText::tr("No other replica is following the leader, so this member may have the only "
-                                         "copy of the latest commits. Compare the data before you reinitialize %1.")
-                               .arg(member.name)));
+            othersFollow
+                ? advise(AlertText::tr("Reinitialize the member now: %1."),
+                         {taskCommand(TaskId::Reinit, "PROJECT %1", member.name)})
+                : Advice(AlertText::tr("No other replica is following the leader, so this member may have the only "
+                                       "copy of the latest commits. Compare the data before you reinitialize %1.")
+                             .arg(member.name))));
     }
 }
 

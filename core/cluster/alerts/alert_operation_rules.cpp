@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_table.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/migration_status.h"
@@ -68,13 +69,13 @@ bool canCause(const ClusterOperation &operation, const Alert &alert, const Alert
            && (alert.kind == NoLeader || alert.kind == Balancer || alert.kind == PoolerWaiting);
 }
 
-QString adviceFor(const ClusterOperation &operation)
+Advice adviceFor(const ClusterOperation &operation)
 {
     if (operation.isRunning)
         return AlertText::tr("Wait until the operation has finished.");
     if (operation.kind == u"deploy")
         return AlertText::tr("Deploy again to resume it. If a host was being removed, repeat its removal instead.");
-    return AlertText::tr("To resume it, run howdahctl upgrade again.");
+    return advise(AlertText::tr("To resume it, run %1 again."), {taskCommand(TaskId::Upgrade)});
 }
 
 } // namespace
@@ -90,14 +91,18 @@ void addMigration(const AlertInput &input, std::vector<Alert> &found)
     const AlertLevel level = migration->isRunning || isReady ? AlertLevel::Notice
                              : isOutage                      ? AlertLevel::Problem
                                                              : AlertLevel::Warning;
-    QString next = AlertText::tr("Complete it with howdahctl migrate PROJECT cutover, or abort it.");
+    Advice next =
+        advise(AlertText::tr("Complete it with %1, or abort it."), {taskCommand(TaskId::Migrate, "PROJECT cutover")});
     if (migration->isRunning)
         next = AlertText::tr("Wait until the operation has finished.");
     else if (migration->phase == Copying)
-        next = AlertText::tr("Continue it with howdahctl migrate PROJECT start, or abort it.");
+        next =
+            advise(AlertText::tr("Continue it with %1, or abort it."), {taskCommand(TaskId::Migrate, "PROJECT start")});
     else if (migration->phase == Ready && !isReady)
-        next = AlertText::tr("Check the source and the leader's log. If the slot is lost, run howdahctl migrate "
-                             "PROJECT start --replace, or abort the migration.");
+        next =
+            advise(AlertText::tr(
+                       "Check the source and the leader's log. If the slot is lost, run %1, or abort the migration."),
+                   {taskCommand(TaskId::Migrate, "PROJECT start --replace")});
     // The cutover compares the data, so a failover loses no row unnoticed.
     const QString prefix = migration->request.value(u"prefix").toString() + u'_';
     std::erase_if(found, [&](const Alert &alert) {
@@ -118,7 +123,7 @@ void addOperation(const AlertInput &input, std::vector<Alert> &found)
         alert.isBrief = operation->isRunning && switchesOver && alert.kind == AlertKind::NoLeader
                         && alert.since.isValid() && alert.since.secsTo(input.now) < input.status.patroni.ttl;
         if (alert.isExpected)
-            alert.next = AlertText::tr("This can be an effect of the operation.") + u' ' + adviceFor(*operation);
+            alert.next = joinAdvice({AlertText::tr("This can be an effect of the operation."), adviceFor(*operation)});
     }
     const AlertLevel level = operation->isRunning                          ? AlertLevel::Notice
                              : operation->reach == OperationReach::Nothing ? AlertLevel::Warning

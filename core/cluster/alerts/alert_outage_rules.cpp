@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/data_disk.h"
 #include "core/facts/host/fstab.h"
@@ -75,7 +76,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
         return std::nullopt;
     const HostFacts &facts = hostIn(input.facts, member.name);
     const QString words = lastWordsOf(input, member.name);
-    const auto problem = [&](const QString &what, const QString &next) {
+    const auto problem = [&](const QString &what, const Advice &next) {
         return alertOn(member.name, AlertKind::MemberState, AlertLevel::Problem, what, words, next);
     };
     if (const QString full = fullDataDisk(input.project, facts); !full.isEmpty())
@@ -85,7 +86,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
         return problem(
             AlertText::tr("PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.")
                 .arg(member.name),
-            AlertText::tr("Resume automatic failover with howdahctl resume PROJECT."));
+            advise(AlertText::tr("Resume automatic failover with %1."), {taskCommand(TaskId::Resume, "PROJECT")}));
     if (!facts.lastWords.contains(input.project.patroniUnit()))
         return std::nullopt;
     // The startup process reports this when it replays CREATE TABLESPACE.
@@ -104,14 +105,17 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
     if (words.contains(diverged) && !input.status.leader.isEmpty() && input.status.leader != member.name)
         return alertOn(member.name, AlertKind::Timeline, AlertLevel::Problem,
                        AlertText::tr("%1 has diverged, and Patroni has not rewound it.").arg(member.name), words,
-                       AlertText::tr("Reinitialize the member now: howdahctl reinit PROJECT %1.").arg(member.name));
+                       advise(AlertText::tr("Reinitialize the member now: %1."),
+                              {taskCommand(TaskId::Reinit, "PROJECT %1", member.name)}));
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
-    return problem(AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
-                   input.status.paused
-                       ? AlertText::tr("Fix the error, then resume automatic failover: howdahctl resume PROJECT.")
-                       : AlertText::tr("Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, "
-                                       "run howdahctl logs PROJECT %1.")
-                             .arg(member.name));
+    return problem(
+        AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
+        input.status.paused
+            ? advise(AlertText::tr("Fix the error, then resume automatic failover: %1."),
+                     {taskCommand(TaskId::Resume, "PROJECT")})
+            : advise(
+                AlertText::tr("Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run %1."),
+                {taskCommand(TaskId::Logs, "PROJECT %1", member.name)}));
 }
 
 } // namespace howdah

@@ -1,16 +1,19 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
+
 #include <algorithm>
 
 namespace howdah {
 
 namespace {
 
-QString takeFullBackup(int repository)
+Advice takeFullBackup(int repository)
 {
     if (repository == 2)
-        return AlertText::tr("Take a full backup now: howdahctl backup PROJECT --type full --repo 2.");
-    return AlertText::tr("Take a full backup now: howdahctl backup PROJECT --type full.");
+        return advise(AlertText::tr("Take a full backup now: %1."),
+                      {taskCommand(TaskId::Backup, "PROJECT --type full --repo 2")});
+    return advise(AlertText::tr("Take a full backup now: %1."), {taskCommand(TaskId::Backup, "PROJECT --type full")});
 }
 
 void addMissingWal(const ArchiveCheck &archive, int repository, std::vector<Alert> &found)
@@ -63,14 +66,15 @@ void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive
             .arg(timeline),
         AlertText::tr("another server, such as a restore test, was promoted with archiving on; restores and restarted "
                       "replicas may follow its timeline"),
-        (hasCandidate && archive.promotionSkipsThem
-             ? AlertText::tr("Stop that server. Then switch over (howdahctl switchover PROJECT), which starts a later "
-                             "timeline.")
-             : AlertText::tr("Stop that server. Then move the history files and directories of timeline %1 and later "
-                             "out of %2 in the repository, and remove those history files from pg_wal on each member.")
-                   .arg(first, archive.path))
-            + QLatin1Char(' ')
-            + AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")));
+        joinAdvice(
+            {hasCandidate && archive.promotionSkipsThem
+                 ? advise(AlertText::tr("Stop that server. Then switch over (%1), which starts a later timeline."),
+                          {taskCommand(TaskId::Switchover, "PROJECT")})
+                 : Advice(AlertText::tr(
+                              "Stop that server. Then move the history files and directories of timeline %1 and later "
+                              "out of %2 in the repository, and remove those history files from pg_wal on each member.")
+                              .arg(first, archive.path)),
+             AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")})));
 }
 
 void addRepositoryChecks(const ClusterStatus &status, const HostFacts &leader, const HealthFacts &health,

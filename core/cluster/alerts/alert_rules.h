@@ -23,7 +23,7 @@ struct AlertSight {
 
 /// About one host, which is also what it is known by from one look to the next.
 [[nodiscard]] inline Alert alertOn(const QString &host, AlertKind kind, AlertLevel level, const QString &what,
-                                   const QString &cause, const QString &next)
+                                   const QString &cause, const Advice &next)
 {
     return {kind, level, host, host, what, cause, next, {}, false};
 }

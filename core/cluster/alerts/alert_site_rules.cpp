@@ -1,4 +1,5 @@
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_rules.h"
 
 #include <algorithm>
@@ -7,7 +8,7 @@ namespace howdah {
 
 namespace {
 
-Alert aboutSites(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const QString &next)
+Alert aboutSites(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const Advice &next)
 {
     return {kind, level, {}, {}, what, cause, next, {}, false};
 }
@@ -22,9 +23,8 @@ Alert detachedSite(const SiteStatus &site, const QString &own)
             : AlertText::tr("%1 no longer follows %2, so there is no standby site.")
                   .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
         AlertText::tr("their data has diverged in a promotion, a restore or a major upgrade"),
-        AlertText::tr("Keep clients away from %1, which has old data. Make it the standby site again with howdahctl "
-                      "site PROJECT rejoin.")
-            .arg(isStandby ? own : site.peer));
+        advise(AlertText::tr("Keep clients away from %1, which has old data. Make it the standby site again with %2."),
+               {isStandby ? own : site.peer, taskCommand(TaskId::SiteRejoin)}));
 }
 
 Alert disconnectedSite(const SiteStatus &site, const QString &own)
@@ -38,9 +38,9 @@ Alert disconnectedSite(const SiteStatus &site, const QString &own)
         site.peerMembers.isEmpty()  ? AlertText::tr("no member of %1 is responding").arg(site.peer)
         : site.peerLeader.isEmpty() ? AlertText::tr("%1 has no leader").arg(site.peer)
                                     : AlertText::tr("it receives only archived WAL, or nothing"),
-        isLost ? AlertText::tr("Check %1. Only if it is lost, promote this site with howdahctl site PROJECT promote.")
-                     .arg(site.peer)
-               : AlertText::tr("Check the network between the sites, and the log of the standby leader."));
+        isLost ? advise(AlertText::tr("Check %1. Only if it is lost, promote this site with %2."),
+                        {site.peer, taskCommand(TaskId::SitePromote)})
+               : Advice(AlertText::tr("Check the network between the sites, and the log of the standby leader.")));
 }
 
 /// They describe a primary, or the backups that only a primary takes.
@@ -91,16 +91,15 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
             AlertKind::SiteUnconfirmed, AlertLevel::Problem,
             AlertText::tr("%1 is read-only, because it cannot confirm that it is still the primary site.").arg(own),
             AlertText::tr("all its members have rebooted, and %1 does not respond as a standby site").arg(site.peer),
-            AlertText::tr("Restore the connection to %1. If you know that nobody has promoted it, run howdahctl site "
-                          "PROJECT release.")
-                .arg(site.peer)));
+            advise(AlertText::tr("Restore the connection to %1. If you know that nobody has promoted it, run %2."),
+                   {site.peer, taskCommand(TaskId::SiteRelease)})));
     if (holds("detached"))
         found.push_back(detachedSite(site, own));
     else if (holds("switching") || !site.switchLeader.isEmpty())
-        found.push_back(
-            aboutSites(AlertKind::SiteSwitch, AlertLevel::Problem,
-                       AlertText::tr("A switch between %1 and %2 has not been completed.").arg(own, site.peer), {},
-                       AlertText::tr("Complete it, or cancel it, with howdahctl site PROJECT switch.")));
+        found.push_back(aboutSites(
+            AlertKind::SiteSwitch, AlertLevel::Problem,
+            AlertText::tr("A switch between %1 and %2 has not been completed.").arg(own, site.peer), {},
+            advise(AlertText::tr("Complete it, or cancel it, with %1."), {taskCommand(TaskId::SiteSwitch)})));
     else if (holds("disconnected"))
         found.push_back(disconnectedSite(site, own));
     if (holds("outdated"))
@@ -108,7 +107,7 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
             AlertKind::SiteOutdated, AlertLevel::Warning,
             AlertText::tr("%1 and %2 were deployed with different hosts, users or passwords.").arg(own, site.peer),
             AlertText::tr("replication may fail at its next connection"),
-            AlertText::tr("Update both with howdahctl deploy PROJECT --peer FILE.")));
+            advise(AlertText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)})));
     if (site.lagSeconds.value_or(0) >= sight.limits.siteLagSeconds)
         found.push_back(
             aboutSites(AlertKind::SiteLag, AlertLevel::Warning,

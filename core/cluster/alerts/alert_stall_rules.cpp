@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/member_report.h"
 #include "core/project/availability/member_check_names.h"
@@ -66,13 +67,12 @@ Alert stallAlert(const AlertInput &input, const QString &member, const MemberRep
 
 Alert failedDiskAlert(const QString &member, const MemberFault &disk)
 {
-    return alertOn(
-        member, AlertKind::DiskFailed, AlertLevel::Problem,
-        AlertText::tr("The disk of %1 on %2 has failed.").arg(disk.detail, member), disk.error,
-        AlertText::tr(
-            "Stop the member with howdahctl stop PROJECT %1 patroni, and read the kernel log. Unmount %2 and "
-            "repair it, then run howdahctl start PROJECT %1 patroni. If the disk is lost, replace it and deploy.")
-            .arg(member, disk.detail));
+    return alertOn(member, AlertKind::DiskFailed, AlertLevel::Problem,
+                   AlertText::tr("The disk of %1 on %2 has failed.").arg(disk.detail, member), disk.error,
+                   advise(AlertText::tr("Stop the member with %2, and read the kernel log. Unmount %1 and repair it, "
+                                        "then run %3. If the disk is lost, replace it and deploy."),
+                          {disk.detail, taskCommand(TaskId::Stop, "PROJECT %1 patroni", member),
+                           taskCommand(TaskId::Start, "PROJECT %1 patroni", member)}));
 }
 
 Alert fenceAlert(const QString &member, const MemberFault &fence, bool isActive)

@@ -2,15 +2,16 @@
 
 #include "core/base/amount.h"
 #include "core/base/sql_text.h"
+#include "core/base/task_table.h"
 
 namespace howdah {
 
 namespace {
 
-QString terminateHint(const QString &host, const QString &pid)
+Advice terminateHint(const QString &host, const QString &pid)
 {
-    return AlertText::tr("End the transaction, or terminate the session: howdahctl activity PROJECT %1 --terminate %2.")
-        .arg(host, pid);
+    return advise(AlertText::tr("End the transaction, or terminate the session: %1."),
+                  {taskCommand(TaskId::Activity, QStringLiteral("PROJECT %1 --terminate ").append(pid), host)});
 }
 
 void addSessionAlerts(const AlertLimits &limits, const QString &host, const ServerRisks &risks,
@@ -24,18 +25,18 @@ void addSessionAlerts(const AlertLimits &limits, const QString &host, const Serv
                     AlertText::tr("the session holds its locks and can prevent VACUUM from removing dead rows"),
                     terminateHint(host, QString::number(idle->pid))));
     if (const auto &wait = risks.lockWait; wait && wait->seconds >= limits.lockWaitLong)
-        found.push_back(
-            alertOn(host, AlertKind::LockWait, AlertLevel::Warning,
-                    AlertText::tr("%1: session %2 (user %3) has been waiting for a lock for %4.")
-                        .arg(host, QString::number(wait->pid), wait->user, spanText(wait->seconds)),
-                    AlertText::tr("other sessions may queue behind it until all connections are in use"),
-                    AlertText::tr("Find and end the blocking transaction: howdahctl activity PROJECT %1.").arg(host)));
+        found.push_back(alertOn(host, AlertKind::LockWait, AlertLevel::Warning,
+                                AlertText::tr("%1: session %2 (user %3) has been waiting for a lock for %4.")
+                                    .arg(host, QString::number(wait->pid), wait->user, spanText(wait->seconds)),
+                                AlertText::tr("other sessions may queue behind it until all connections are in use"),
+                                advise(AlertText::tr("Find and end the blocking transaction: %1."),
+                                       {taskCommand(TaskId::Activity, "PROJECT %1", host)})));
 }
 
 void addHorizonAlert(const QString &host, const HorizonFact &horizon, std::vector<Alert> &found)
 {
     QString holder = AlertText::tr("session %1 is holding back the xmin horizon").arg(horizon.name);
-    QString next = terminateHint(host, horizon.name);
+    Advice next = terminateHint(host, horizon.name);
     if (horizon.holder == HorizonFact::Holder::Standby) {
         holder = AlertText::tr("standby %1 is holding back the xmin horizon").arg(horizon.name);
         next = AlertText::tr("End the oldest transaction on that standby.");

@@ -1,5 +1,6 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/facts/postgres/running_versions.h"
 
@@ -11,7 +12,7 @@ Alert notInForce(const Host &host, AlertKind kind, const QString &what)
 {
     return alertOn(host.name, kind, AlertLevel::Warning, what,
                    AlertText::tr("the updated software takes effect only after a restart"),
-                   AlertText::tr("Run a rolling update: howdahctl update PROJECT."));
+                   advise(AlertText::tr("Run a rolling update: %1."), {taskCommand(TaskId::Update, "PROJECT")}));
 }
 
 void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -97,7 +98,7 @@ void addMixed(const AlertInput &input, const QString &program, QVersionNumber (*
         {}, AlertKind::MixedVersions, doubt.isEmpty() ? AlertLevel::Notice : AlertLevel::Warning,
         AlertText::tr("The hosts run different versions of %1: %2.").arg(program, where.join(QStringLiteral("; "))),
         doubt.isEmpty() ? AlertText::tr("some hosts have not been updated yet; these versions are compatible") : doubt,
-        AlertText::tr("Update the remaining hosts: howdahctl update PROJECT.")));
+        advise(AlertText::tr("Update the remaining hosts: %1."), {taskCommand(TaskId::Update, "PROJECT")})));
     found.back().subject = program;
 }
 

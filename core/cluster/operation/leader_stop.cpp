@@ -1,6 +1,7 @@
 #include "core/cluster/operation/leader_stop.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 
 namespace howdah {
@@ -64,8 +65,9 @@ std::optional<Error> refusalOfBacklog(const QString &cluster, const QList<HostFa
         if (!backlogs.isEmpty())
             return refusal("archiving-failed",
                            Words::tr("%1 still has unarchived WAL in %2").arg(host.host, backlogs.first()),
-                           Words::tr("Wait until it is archived; howdahctl status shows the progress. To accept a gap "
-                                     "in the archive, move that directory away."));
+                           advise(Words::tr("Wait until it is archived; %1 shows the progress. To accept a gap in the "
+                                            "archive, move that directory away."),
+                                  {taskCommand(TaskId::Status)}));
     }
     return std::nullopt;
 }

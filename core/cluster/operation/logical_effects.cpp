@@ -1,5 +1,6 @@
 #include "core/cluster/operation/logical_effects.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/availability/withheld_slots.h"
@@ -154,11 +155,13 @@ QStringList logicalEffectsOfClone(const LogicalReplication &source)
                               "its tables, and create it with another slot name."));
 }
 
-QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld)
+Advice withheldSlotsText(const std::vector<LogicalSlot> &withheld)
 {
-    return naming(slotNames(withheld),
-                  Words::tr("These logical replication slots are withheld: %1. Reset their consumers, and then "
-                            "release the slots with howdahctl release-slots."));
+    if (withheld.empty())
+        return {};
+    return advise(Words::tr("These logical replication slots are withheld: %1. Reset their consumers, and then release "
+                            "the slots with %2."),
+                  {slotNames(withheld).join(QStringLiteral(", ")), taskCommand(TaskId::ReleaseSlots)});
 }
 
 std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status)
@@ -183,10 +186,11 @@ OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterSt
     QStringList others = operation.names;
     others.removeIf([&](const QString &name) { return names.contains(name); });
     if (status.leader.isEmpty())
-        f.refused = refusal("no-leader", Words::tr("the cluster has no leader"), Words::tr("run howdahctl recover"));
+        f.refused = refusal("no-leader", Words::tr("the cluster has no leader"),
+                            advise(Words::tr("run %1"), {taskCommand(TaskId::Recover)}));
     else if (!others.isEmpty())
         f.refused = refusal("nothing-to-do", Words::tr("replication slot %1 is not withheld").arg(others.first()),
-                            Words::tr("howdahctl status lists the withheld slots"));
+                            advise(Words::tr("%1 lists the withheld slots"), {taskCommand(TaskId::Status)}));
     else if (names.isEmpty())
         f.refused = refusal("nothing-to-do", Words::tr("no replication slot is withheld"), {});
     return f;

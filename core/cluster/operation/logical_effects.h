@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/cluster/operation/operation.h"
 
 namespace howdah {
@@ -21,7 +22,7 @@ namespace howdah {
 [[nodiscard]] std::optional<Error> refusalOfAnyPromotion(const ClusterStatus &status);
 
 /// For a result; empty if there are none.
-[[nodiscard]] QStringList withheldSlotsText(const std::vector<LogicalSlot> &withheld);
+[[nodiscard]] Advice withheldSlotsText(const std::vector<LogicalSlot> &withheld);
 
 /// The withheld slots that the operation names.
 [[nodiscard]] std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status);

@@ -1,6 +1,7 @@
 #include "core/cluster/operation/operation.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/config/config_effect.h"
 #include "core/cluster/operation/copy_estimate.h"
@@ -31,7 +32,7 @@ std::optional<Error> unseen(const ClusterStatus &status, const QString &name)
         return std::nullopt;
     return refusal("host-unreadable",
                    Words::tr("Patroni on %1 is not responding, and no other member lists it").arg(name),
-                   Words::tr("check howdahctl status"));
+                   advise(Words::tr("check %1"), {taskCommand(TaskId::Status)}));
 }
 
 QString lagText(const MemberStatus &member)
@@ -436,7 +437,7 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
     else if (status.site
              && (operation.changes.contains(u"standby_cluster") || operation.changes.contains(u"howdah_site")))
         f.refused = refusal("site-role", Words::tr("this change would bypass the fence between the two sites"),
-                            Words::tr("Use howdahctl site PROJECT switch."));
+                            advise(Words::tr("Use %1."), {taskCommand(TaskId::SiteSwitch)}));
     else if (liveSettings({}, operation.changes).quorumCommit)
         f.refused = refusedQuorumCommit(status);
     return f;

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/writers.h"
 
@@ -27,9 +28,9 @@ OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatu
         f.danger = 3;
         f.peril.name = status.cluster;
         f.peril.losses.push_back({Words::tr("the transactions that only %1 has").arg(writer), {}});
-        f.warn(Words::tr("%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep its "
-                         "data, stop it first: howdahctl stop PROJECT %1 patroni.")
-                   .arg(writer));
+        f.warn(advise(Words::tr("%1 accepts writes although it is not the leader, and Patroni will rewind it. To keep "
+                                "its data, stop it first: %2."),
+                      {writer, taskCommand(TaskId::Stop, "PROJECT %1 patroni", writer)}));
     }
     for (const MemberStatus &member : status.members) {
         if (status.unreachable.contains(member.name) || !member.inProject

@@ -1,6 +1,7 @@
 #include "core/cluster/status/await_healthy.h"
 
 #include "core/base/pause.h"
+#include "core/base/task_table.h"
 #include "core/cluster/cluster_text.h"
 
 #include <algorithm>
@@ -89,20 +90,22 @@ QString unhealthyText(const ClusterStatus &status)
     return parts.join(QStringLiteral("; "));
 }
 
-QString unhealthyHint(const ClusterStatus &status, const QString &projectFile)
+Advice unhealthyHint(const ClusterStatus &status, const QString &projectFile)
 {
     const auto recovers = std::find_if(status.members.begin(), status.members.end(), [](const MemberStatus &member) {
         return member.state == QLatin1String("in archive recovery");
     });
     if (!isCatchingUp(status) || recovers == status.members.end())
-        return ClusterText::tr(
-                   "check the current state with howdahctl status %1, and find the cause with howdahctl logs %1 MEMBER")
-            .arg(projectFile);
+        return advise(ClusterText::tr("check the current state with %1, and find the cause with %2"),
+                      {taskCommand(TaskId::Status, projectFile),
+                       taskCommand(TaskId::Logs, QStringLiteral("%1 MEMBER").arg(projectFile))});
     // Patroni ends the crash recovery of a copy that was never started as if it led: it then has a checkpoint that the leader has not.
-    return ClusterText::tr("%1 is running but not streaming; find the cause with howdahctl logs. If the log repeats "
-                           "\"invalid record length\", the member has diverged from the leader, for example after a "
-                           "power failure right after it was initialized. Reinitialize it with howdahctl reinit %2 %1")
-        .arg(recovers->name, projectFile);
+    return advise(
+        ClusterText::tr("%1 is running but not streaming; find the cause with %2. If the log repeats \"invalid record "
+                        "length\", the member has diverged from the leader, for example after a power failure right "
+                        "after it was initialized. Reinitialize it with %3"),
+        {recovers->name, taskCommand(TaskId::Logs),
+         taskCommand(TaskId::Reinit, QStringLiteral("%1 %2").arg(projectFile, recovers->name), recovers->name)});
 }
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/cluster/status/cluster_status.h"
 
 #include <chrono>
@@ -26,6 +27,6 @@ using FactLook = std::function<ClusterFacts(const std::stop_token &stop)>;
 [[nodiscard]] QString unhealthyText(const ClusterStatus &status);
 
 /// What to do next about it, with `howdahctl` and the project's file.
-[[nodiscard]] QString unhealthyHint(const ClusterStatus &status, const QString &projectFile);
+[[nodiscard]] Advice unhealthyHint(const ClusterStatus &status, const QString &projectFile);
 
 } // namespace howdah

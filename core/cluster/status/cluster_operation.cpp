@@ -15,48 +15,10 @@ struct OperationWords {
     Q_DECLARE_TR_FUNCTIONS(howdah::ClusterOperation)
 };
 
-std::pair<QString, OperationReach> titleAndReach(const QString &kind, const QString &member)
-{
-    using enum OperationReach;
-    const QMap<QString, std::pair<QString, OperationReach>> kinds{
-        {QStringLiteral("deploy"), {OperationWords::tr("Deployment"), Hosts}},
-        {QStringLiteral("update"), {OperationWords::tr("Package update"), Hosts}},
-        {QStringLiteral("remove"), {OperationWords::tr("Removal of %1").arg(member), Hosts}},
-        {QStringLiteral("decommission"), {OperationWords::tr("Decommissioning"), Hosts}},
-        {QStringLiteral("give-back"), {OperationWords::tr("Undo of the adoption"), Hosts}},
-        {QStringLiteral("recover"), {OperationWords::tr("Cluster recovery"), Hosts}},
-        {QStringLiteral("drill"), {OperationWords::tr("Failover drill"), Hosts}},
-        {QStringLiteral("upgrade"), {OperationWords::tr("Major upgrade"), Data}},
-        {QStringLiteral("rollback"), {OperationWords::tr("Rollback of the major upgrade"), Data}},
-        {QStringLiteral("restore"), {OperationWords::tr("Point-in-time recovery"), Data}},
-        {QStringLiteral("site-switch"), {OperationWords::tr("Switch of the primary site"), Data}},
-        {QStringLiteral("site-promote"), {OperationWords::tr("Promotion of the site"), Members}},
-        {QStringLiteral("site-withdraw"), {OperationWords::tr("Withdrawal of the promotion"), Members}},
-        {QStringLiteral("site-release"), {OperationWords::tr("Release of the site"), Members}},
-        {QStringLiteral("site-rejoin"), {OperationWords::tr("Rebuild of the standby site"), Data}},
-        {QStringLiteral("switchover"), {OperationWords::tr("Switchover"), Members}},
-        {QStringLiteral("failover"), {OperationWords::tr("Manual failover"), Members}},
-        {QStringLiteral("restart"), {OperationWords::tr("Restart of %1").arg(member), Members}},
-        {QStringLiteral("rolling-restart"), {OperationWords::tr("Rolling restart"), Members}},
-        {QStringLiteral("reinit"), {OperationWords::tr("Reinitialization of %1").arg(member), Members}},
-        {QStringLiteral("pause"), {OperationWords::tr("Pause of automatic failover"), Nothing}},
-        {QStringLiteral("resume"), {OperationWords::tr("Resumption of automatic failover"), Nothing}},
-        {QStringLiteral("config"), {OperationWords::tr("Configuration change"), Nothing}},
-        {QStringLiteral("repair-access"), {OperationWords::tr("Repair of access"), Nothing}},
-        {QStringLiteral("migrate-cutover"), {OperationWords::tr("Cutover of the migration"), Nothing}},
-        {QStringLiteral("migrate-abort"), {OperationWords::tr("Abort of the migration"), Nothing}},
-        {QStringLiteral("backup"), {OperationWords::tr("Backup"), Nothing}},
-        {QStringLiteral("verify"), {OperationWords::tr("Restore test"), Nothing}},
-        {QStringLiteral("recover-table"), {OperationWords::tr("Table recovery"), Nothing}},
-        {QStringLiteral("upgrade-check"), {OperationWords::tr("Upgrade check"), Nothing}},
-        {QStringLiteral("upgrade-rehearsal"), {OperationWords::tr("Upgrade rehearsal"), Nothing}}};
-    return kinds.value(kind, {OperationWords::tr("Operation “%1”").arg(kind), Nothing});
-}
-
 ClusterOperation operationFrom(const RunFact &run, bool isRunning)
 {
-    const auto [title, reach] = titleAndReach(run.kind, run.member);
-    return {isRunning, run.kind, title, run.member, run.who, run.since, reach};
+    return {isRunning, run.kind,  runTitle(run.kind, run.member), run.member,
+            run.who,   run.since, taskRow(run.kind).reach};
 }
 
 std::optional<ClusterOperation> unfinishedUpgradeIn(const ClusterFacts &facts)
@@ -119,7 +81,7 @@ std::optional<ClusterOperation> operationOf(const Project &project, const Cluste
 
 QString operationTitle(const QString &kind)
 {
-    return titleAndReach(kind, OperationWords::tr("a member")).first;
+    return runTitle(kind, OperationWords::tr("a member"));
 }
 
 QString operationText(const ClusterOperation &operation, const QDateTime &now)

@@ -1,19 +1,12 @@
 #pragma once
 
+#include "core/base/task_table.h"
 #include "core/facts/facts.h"
 #include "core/project/project.h"
 
 #include <QJsonValue>
 
 namespace howdah {
-
-/// What an operation can take down or change while it runs. Each value includes the one before it.
-enum class OperationReach {
-    Nothing,
-    Members, ///< PostgreSQL, and the clients' connections to it
-    Data,    ///< also the pause, versions, settings and the archive
-    Hosts    ///< also etcd, and the hosts themselves
-};
 
 /// What Howdah is doing to a cluster, or has left unfinished, from any computer.
 struct ClusterOperation {

@@ -1,5 +1,6 @@
 #include "core/cluster/status/data_disk.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/cluster_text.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/host/fstab.h"
@@ -65,26 +66,24 @@ QString fullDataDisk(const Project &project, const HostFacts &facts)
     return {};
 }
 
-QString unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab)
+Advice unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab)
 {
-    return (isInFstab ? ClusterText::tr("On %1, attach the disk if it is missing, and run: sudo mount %2. Then run "
-                                        "howdahctl recover PROJECT.")
-                      : ClusterText::tr("On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run "
-                                        "howdahctl recover PROJECT."))
-        .arg(host, mountPoint);
+    return advise(isInFstab
+                      ? ClusterText::tr("On %1, attach the disk if it is missing, and run: sudo mount %2. Then run %3.")
+                      : ClusterText::tr("On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run %3."),
+                  {host, mountPoint, taskCommand(TaskId::Recover, "PROJECT")});
 }
 
-QString fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate)
+Advice fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate)
 {
     QString advice = ClusterText::tr("Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL "
                                      "again. Do not delete files in pg_wal.")
                          .arg(host, mountPoint);
     if (candidate.isEmpty())
         return advice;
-    return advice + QLatin1Char(' ')
-           + ClusterText::tr("To resume writes sooner, fail over to %1, which has free space: howdahctl failover "
-                             "PROJECT %1. Commits that %1 has not received are lost.")
-                 .arg(candidate);
+    return joinAdvice({advice, advise(ClusterText::tr("To resume writes sooner, fail over to %1, which has free space: "
+                                                      "%2. Commits that %1 has not received are lost."),
+                                      {candidate, taskCommand(TaskId::Failover, "PROJECT %1", candidate)})});
 }
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/facts/facts.h"
 #include "core/project/project.h"
 
@@ -16,7 +17,7 @@ namespace howdah {
 [[nodiscard]] QString fullDataDisk(const Project &project, const HostFacts &facts);
 
 /// The next step for each of the two. `candidate` is a member with free space to fail over to; "" = none, or no failover is needed.
-[[nodiscard]] QString unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab);
-[[nodiscard]] QString fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate);
+[[nodiscard]] Advice unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab);
+[[nodiscard]] Advice fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate);
 
 } // namespace howdah

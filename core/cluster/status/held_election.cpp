@@ -1,5 +1,6 @@
 #include "core/cluster/status/held_election.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/live/live_parser.h"
 
@@ -70,22 +71,23 @@ QString causeOf(const HeldElection &held)
         .arg(held.newest.timeline);
 }
 
-QString wayOutOf(const HeldElection &held, const QStringList &missing)
+Advice wayOutOf(const HeldElection &held, const QStringList &missing)
 {
     const QString &name = held.newest.name;
     const QString who = missing.join(QStringLiteral(", "));
     if (held.lost != 0 && !who.isEmpty())
-        return HeldWords::tr("Bring %1 back online; no running member has the latest commits. Only if that is "
-                             "impossible, fail over and lose those commits: howdahctl failover PROJECT %2.")
-            .arg(who, name);
-    const QString failover =
-        HeldWords::tr("A manual failover is required: howdahctl failover PROJECT %1. That member has the latest "
-                      "commits of all running members. Do not reinitialize any member until the failover completes.")
-            .arg(name);
+        return advise(HeldWords::tr("Bring %1 back online; no running member has the latest commits. Only if that is "
+                                    "impossible, fail over and lose those commits: %2."),
+                      {who, taskCommand(TaskId::Failover, "PROJECT %1", name)});
+    const Advice failover =
+        advise(HeldWords::tr("A manual failover is required: %1. That member has the latest commits of all running "
+                             "members. Do not reinitialize any member until the failover completes."),
+               {taskCommand(TaskId::Failover, "PROJECT %1", name)});
     return who.isEmpty()
                ? failover
-               : HeldWords::tr("If possible, bring %1 back online first, in case it has newer commits.").arg(who)
-                     + QLatin1Char(' ') + failover;
+               : joinAdvice(
+                   {HeldWords::tr("If possible, bring %1 back online first, in case it has newer commits.").arg(who),
+                    failover});
 }
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/cluster/status/cluster_status.h"
 
 namespace howdah {
@@ -29,6 +30,6 @@ struct HeldElection {
 
 /// Why nobody takes over, and the way out. `missing`: members that do not run, by whose return it may end, too.
 [[nodiscard]] QString causeOf(const HeldElection &held);
-[[nodiscard]] QString wayOutOf(const HeldElection &held, const QStringList &missing);
+[[nodiscard]] Advice wayOutOf(const HeldElection &held, const QStringList &missing);
 
 } // namespace howdah

@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/line_splitter.h"
+#include "core/base/task_table.h"
 
 #include <QCoreApplication>
 #include <QJsonArray>
@@ -107,9 +108,9 @@ std::optional<Error> refusalDuringMigration(const ClusterFacts &facts)
     const std::optional<MigrationStatus> migration = migrationOf(facts);
     if (!migration || migration->phase == MigrationStatus::Phase::Ended)
         return std::nullopt;
-    return refusal("migration-blocked",
-                   MigrationWords::tr("the migration from %1 has not ended").arg(migration->source()),
-                   MigrationWords::tr("Complete or abort it first, with howdahctl migrate PROJECT."));
+    return refusal(
+        "migration-blocked", MigrationWords::tr("the migration from %1 has not ended").arg(migration->source()),
+        advise(MigrationWords::tr("Complete or abort it first, with %1."), {taskCommand(TaskId::Migrate, "PROJECT")}));
 }
 
 QString migrationProgressText(const QJsonObject &progress)

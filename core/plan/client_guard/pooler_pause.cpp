@@ -1,4 +1,5 @@
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/plan/client_guard/guard_steps.h"
 #include "core/plan/plan_text.h"
 #include "core/project/availability/pooler.h"
@@ -113,7 +114,7 @@ std::vector<Note> poolerPauseNotes(const QString &leader, const Project &project
         notes.push_back({PlanText::tr("cannot pause the pooler on %1: the host is unreachable, or PgBouncer is not "
                                       "running there")
                              .arg(others.join(QStringLiteral(", "))),
-                         PlanText::tr("check howdahctl status")});
+                         advise(PlanText::tr("check %1"), {taskCommand(TaskId::Status)})});
     return notes;
 }
 

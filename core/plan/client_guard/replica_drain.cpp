@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/client_guard/guard_steps.h"
 #include "core/plan/plan_text.h"
 #include "core/project/availability/pooler.h"
@@ -78,7 +79,7 @@ std::vector<Note> replicaDrainNotes(const QString &member, const Project &projec
     if (!hosts.unreachable.isEmpty())
         notes.push_back({PlanText::tr("does not drain replicas on these unreachable load balancers: %1")
                              .arg(hosts.unreachable.join(QStringLiteral(", "))),
-                         PlanText::tr("check howdahctl status")});
+                         advise(PlanText::tr("check %1"), {taskCommand(TaskId::Status)})});
     return notes;
 }
 

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/company_ca_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/availability/pooler.h"
@@ -157,9 +158,10 @@ QStringList rootsThatClientsNeed(const PlanContext &context)
         needed << wantedServerTrust(context);
     QStringList lines;
     for (const QByteArray &root : std::as_const(needed))
-        lines << PlanText::tr("Clients that verify the server need the root certificate \"%1\" before this deployment. "
-                              "Save it with howdahctl connect PROJECT --ca new-ca.pem.")
-                     .arg(readCertificate(root).value_or(CertificateInfo()).commonName);
+        lines << advise(PlanText::tr("Clients that verify the server need the root certificate \"%1\" before this "
+                                     "deployment. Save it with %2."),
+                        {readCertificate(root).value_or(CertificateInfo()).commonName,
+                         taskCommand(TaskId::Connect, "PROJECT --ca new-ca.pem")});
     return lines;
 }
 

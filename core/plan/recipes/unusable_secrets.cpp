@@ -1,5 +1,6 @@
 #include "core/plan/recipes/unusable_secrets.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
@@ -48,9 +49,10 @@ bool restoresRetiredAuthority(const Project &project, const ClusterFacts &facts,
 
 } // namespace
 
-QString pullSecretsHint()
+Advice pullSecretsHint()
 {
-    return PlanText::tr("read the current secrets from the hosts with howdahctl pull PROJECT --with-secrets");
+    return advise(PlanText::tr("read the current secrets from the hosts with %1"),
+                  {taskCommand(TaskId::Pull, "PROJECT --with-secrets")});
 }
 
 std::optional<Error> refusalOfOutdatedCertificates(const Project &project, const ClusterFacts &facts,
@@ -82,13 +84,14 @@ void refuseUnusableSecrets(const PlanContext &context, PlanBuilder &plan)
         // No file on a host contains the password of a database owner or a user.
         if (!isUnknown(secrets, secret.name) || secret_name::isClientPassword(secret.name))
             continue;
-        const QString otherwise = isRepositoryPassphrase(secret.name)
-                                      ? PlanText::tr("%1, or store it as \"%2\" in the secrets")
-                                      : PlanText::tr("%1, or set a new value with howdahctl rotate PROJECT %2");
-        plan.refuse(
-            refusal("outdated-secrets",
-                    PlanText::tr("the %1 is unknown, but a deployment must write it to the hosts").arg(secret.label),
-                    otherwise.arg(pullSecretsHint(), secret.name)));
+        const Advice hint =
+            isRepositoryPassphrase(secret.name)
+                ? advise(PlanText::tr("%1, or store it as \"%2\" in the secrets"), {pullSecretsHint(), secret.name})
+                : advise(PlanText::tr("%1, or set a new value with %2"),
+                         {pullSecretsHint(), taskCommand(TaskId::Rotate, "PROJECT %1", secret.name)});
+        plan.refuse(refusal(
+            "outdated-secrets",
+            PlanText::tr("the %1 is unknown, but a deployment must write it to the hosts").arg(secret.label), hint));
     }
 }
 

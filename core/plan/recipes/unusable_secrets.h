@@ -1,12 +1,13 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
 
 namespace howdah {
 
 /// The next step for a user whose secrets are not the cluster's current ones.
-[[nodiscard]] QString pullSecretsHint();
+[[nodiscard]] Advice pullSecretsHint();
 
 /// A refusal if deploying these secrets would undo a revocation or a CA rotation. It depends only on the TLS files of the hosts.
 [[nodiscard]] std::optional<Error> refusalOfOutdatedCertificates(const Project &project, const ClusterFacts &facts,

@@ -1,5 +1,6 @@
 #include "core/plan/restore/start_from_backup.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/patroni/slot_commands.h"
@@ -144,9 +145,10 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
                         .arg(repository.path),
                     describe(repository, backup.startFrom)}});
     if (!declared.empty())
-        step.note({{PlanText::tr("withholds these logical replication slots: %1")
-                        .arg(slotNames(declared).join(QStringLiteral(", "))),
-                    PlanText::tr("reset their consumers, and then run howdahctl release-slots")}});
+        step.note(
+            {{PlanText::tr("withholds these logical replication slots: %1")
+                  .arg(slotNames(declared).join(QStringLiteral(", "))),
+              advise(PlanText::tr("reset their consumers, and then run %1"), {taskCommand(TaskId::ReleaseSlots)})}});
     step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
                                       {context.backupLogDirectory(leader)}));
     plan.add(std::move(step));

@@ -1,5 +1,6 @@
 #include "core/plan/site/site_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -69,7 +70,7 @@ void refuseMissingPeerSecrets(const PlanContext &context, PlanBuilder &plan)
             "site-outdated",
             PlanText::tr("the secrets lack what %1 needs from the other site, %2 (%3)")
                 .arg(context.project.cluster, context.project.peerSite.cluster, names.join(QStringLiteral(", "))),
-            PlanText::tr("Copy it with howdahctl deploy PROJECT --peer FILE.")));
+            advise(PlanText::tr("Copy it with %1."), {taskCommand(TaskId::DeployBothSites)})));
 }
 
 /// Without its pre_promote script, a site that waits for confirmation would accept writes.
@@ -77,18 +78,21 @@ std::optional<Error> refusalToRemovePeer(const PlanContext &context)
 {
     const SiteFacts site = siteFactsOf(context.project, context.facts);
     if (site.role != SiteRole::Primary || nobodyLeads(context))
-        return refusal("site-role",
-                       PlanText::tr("cluster %1 is one of two sites and is not a running primary site, but its project "
-                                    "has no peer_site")
-                           .arg(context.project.cluster),
-                       PlanText::tr("Get the current project with howdahctl pull. Only a running primary site can give "
-                                    "up its other site."));
+        return refusal(
+            "site-role",
+            PlanText::tr("cluster %1 is one of two sites and is not a running primary site, but its project "
+                         "has no peer_site")
+                .arg(context.project.cluster),
+            advise(PlanText::tr(
+                       "Get the current project with %1. Only a running primary site can give up its other site."),
+                   {taskCommand(TaskId::Pull)}));
     if (!site.peerMembers.isEmpty())
         return refusal(
             "site-role",
             PlanText::tr("the project has no peer_site, but the other site of cluster %1 is still running (%2)")
                 .arg(context.project.cluster, site.peerMembers.keys().join(QStringLiteral(", "))),
-            PlanText::tr("Get the current project with howdahctl pull, or decommission the other site first."));
+            advise(PlanText::tr("Get the current project with %1, or decommission the other site first."),
+                   {taskCommand(TaskId::Pull)}));
     return std::nullopt;
 }
 
@@ -239,7 +243,7 @@ std::optional<Error> refusalOfOutdatedPeer(const Project &project, const Cluster
                    PlanText::tr("%1 would interrupt replication: the other site, %2, is unreachable or has not been "
                                 "updated")
                        .arg(change, project.peerSite.cluster),
-                   PlanText::tr("Update it first with howdahctl deploy PROJECT --peer FILE."));
+                   advise(PlanText::tr("Update it first with %1."), {taskCommand(TaskId::DeployBothSites)}));
 }
 
 QStringList peerSiteFiles(const Project &project)

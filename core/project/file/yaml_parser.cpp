@@ -387,7 +387,7 @@ Result<YamlValue> parse(const QByteArray &original, const QString &fileName, boo
 
 } // namespace
 
-Error errorAt(const QString &fileName, YamlPosition position, const QString &what, const QString &hint)
+Error errorAt(const QString &fileName, YamlPosition position, const QString &what, const Advice &hint)
 {
     const QString place =
         position.line > 0 ? QStringLiteral(":%1:%2").arg(position.line).arg(position.column) : QString();

@@ -18,6 +18,6 @@ inline constexpr qsizetype yamlSizeLimit = 1024 * 1024;
 
 /// "FILE:LINE:COLUMN: what".
 [[nodiscard]] Error errorAt(const QString &fileName, YamlPosition position, const QString &what,
-                            const QString &hint = {});
+                            const Advice &hint = {});
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/project/rules/rules.h"
 
+#include "core/base/task_table.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <QRegularExpression>
@@ -84,7 +85,8 @@ void checkWipePermissions(const Project &project, Findings &findings)
             findings.problem(
                 "wipe-device", field + QStringLiteral(".device"),
                 Text::tr("the disks.allow_wipe entry for %1 does not specify a device").arg(permission.host),
-                Text::tr("Specify the device by its stable ID, as shown in the error from `howdahctl plan`."));
+                advise(Text::tr("Specify the device by its stable ID, as shown in the error from `%1`."),
+                       {taskCommand(TaskId::Plan)}));
     }
 }
 

@@ -6,12 +6,12 @@
 
 namespace howdah::rules {
 
-void Findings::problem(const char *rule, const QString &field, const QString &text, const QString &hint)
+void Findings::problem(const char *rule, const QString &field, const QString &text, const Advice &hint)
 {
     found_.push_back({Severity::Problem, QLatin1String(rule), field, text, hint});
 }
 
-void Findings::warning(const char *rule, const QString &field, const QString &text, const QString &hint)
+void Findings::warning(const char *rule, const QString &field, const QString &text, const Advice &hint)
 {
     found_.push_back({Severity::Warning, QLatin1String(rule), field, text, hint});
 }

@@ -15,8 +15,8 @@ struct Text {
 /// Where the rules put what they find. Internal to validation.cpp and the *_rules.cpp.
 class Findings {
 public:
-    void problem(const char *rule, const QString &field, const QString &text, const QString &hint);
-    void warning(const char *rule, const QString &field, const QString &text, const QString &hint);
+    void problem(const char *rule, const QString &field, const QString &text, const Advice &hint);
+    void warning(const char *rule, const QString &field, const QString &text, const Advice &hint);
 
     [[nodiscard]] std::vector<Finding> take() { return std::move(found_); }
 

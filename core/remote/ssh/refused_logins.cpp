@@ -1,5 +1,6 @@
 #include "core/remote/ssh/refused_logins.h"
 
+#include "core/base/task_table.h"
 #include "core/remote/remote_text.h"
 
 #include <algorithm>
@@ -47,10 +48,11 @@ std::optional<Error> RefusedLogins::pending(const HostAddress &address, bool ski
     if (refusal.until.hasExpired() || (skipsPause && !refusal.until.isForever()))
         return std::nullopt;
     if (!skipsPause)
-        refusal.error.hint +=
-            u' '
-            + RemoteText::tr("To keep the account from being locked, automatic attempts are suspended. To try now, "
-                             "run howdahctl ping PROJECT.");
+        refusal.error.hint = joinAdvice(
+            {refusal.error.hint,
+             advise(RemoteText::tr(
+                        "To keep the account from being locked, automatic attempts are suspended. To try now, run %1."),
+                    {taskCommand(TaskId::Ping, "PROJECT")})});
     return refusal.error;
 }
 

@@ -55,12 +55,11 @@ bool isAnswered(const QStringList &lines)
     return std::any_of(lines.begin(), lines.end(), [](const QString &line) { return answer.match(line).hasMatch(); });
 }
 
-QString filled(const char *text, const QRegularExpressionMatch &match)
+Advice filled(const char *text, const FailurePattern &pattern, const QRegularExpressionMatch &match)
 {
-    QString result = text == nullptr ? QString() : QCoreApplication::translate("howdah::Diagnosis", text);
-    result.replace(QStringLiteral("%1"), match.captured(1).trimmed());
-    result.replace(QStringLiteral("%2"), match.captured(2).trimmed());
-    return result;
+    return advise(text == nullptr ? QString() : QCoreApplication::translate("howdah::Diagnosis", text),
+                  {match.captured(1).trimmed(), match.captured(2).trimmed(), pattern.task.command(),
+                   pattern.laterTask.command()});
 }
 
 /// The last line decides: what is printed last is nearest to the end.
@@ -109,8 +108,8 @@ Diagnosis diagnose(const FailureOutput &output)
         if (!lastMatch(output.lines, known.expression, match, line)
             && !lastMatch(diagnostics, known.expression, match, line))
             continue;
-        Diagnosis diagnosis{filled(known.pattern->cause, match),
-                            filled(known.pattern->hint, match),
+        Diagnosis diagnosis{filled(known.pattern->cause, *known.pattern, match),
+                            filled(known.pattern->hint, *known.pattern, match),
                             {line},
                             QLatin1String(known.pattern->code)};
         if (!own.isEmpty() && own != line)

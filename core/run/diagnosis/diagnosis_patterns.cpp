@@ -43,11 +43,13 @@ constexpr FailurePattern ofHost[] = {
                                             "not reached; the latest recoverable time is %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Put the segment back, or restore to %2 and lose the later transactions. A "
                                             "target after a newer backup does not need the segment.")},
-    {"restore-target", u"^howdah-error restore-short (\\S+)",
+    {"restore-target",
+     u"^howdah-error restore-short (\\S+)",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "the archived WAL of this timeline ends before the recovery target; the latest recoverable time is %1"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that archiving works (howdahctl status), or restore to %1.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that archiving works (%3), or restore to %1."),
+     {TaskId::Status}},
     {"restore-target", u"^howdah-error restore-no-target (\\S+) (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the recovery target is not in the archived WAL from segment %1 to %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the target. If it is on a timeline that an earlier restore "
@@ -70,11 +72,13 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "To continue with those pages, repeat a restore with --allow-bad-pages. Repeat a deployment as "
                        "it is: it then shows the loss and requires the cluster name (--confirm).")},
-    {"restore-fetch", u"^howdah-error restore-fetch (\\S+)",
+    {"restore-fetch",
+     u"^howdah-error restore-fetch (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "WAL file %1 could not be read from the repository"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Check access to the repository (howdahctl check) and try again. If the WAL file is damaged, "
-                       "replace it, or move it out of the repository to restore only the WAL that precedes it.")},
+                       "Check access to the repository (%3) and try again. If the WAL file is damaged, replace it, or "
+                       "move it out of the repository to restore only the WAL that precedes it."),
+     {TaskId::Check}},
     {"restore-database", u"^howdah-error restore-database (\".*?\") (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not connect to database %1 in the restored data directory: %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -115,30 +119,36 @@ constexpr FailurePattern ofHost[] = {
          "howdah::Diagnosis",
          "Do not move or remove the directory. Check its owner and permissions, and check dmesg for disk errors. If "
          "SELinux denies access, run: sudo chcon -R -t postgresql_db_t %1. Then deploy again.")},
-    {"cluster-paused", u"^howdah-error reinit-paused",
+    {"cluster-paused",
+     u"^howdah-error reinit-paused",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "the data directory is incomplete, and Patroni does not reinitialize a member in maintenance mode (paused)"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Resume the cluster (howdahctl resume), then try again.")},
-    {"no-leader", u"^howdah-error reinit-no-leader",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Resume the cluster (%3), then try again."),
+     {TaskId::Resume}},
+    {"no-leader",
+     u"^howdah-error reinit-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, and the cluster has no leader to reinitialize it from"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.")},
-    {"no-leader", u"^howdah-error rewind-no-leader",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Recover the cluster first: %3 examines the data on every member and starts a leader."),
+     {TaskId::Recover}},
+    {"no-leader",
+     u"^howdah-error rewind-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the member has diverged from the cluster, and there is no leader to rewind from"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Recover the cluster first: howdahctl recover examines the data on every member and starts a leader.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Recover the cluster first: %3 examines the data on every member and starts a leader."),
+     {TaskId::Recover}},
     {"etcd-unreachable", u"^howdah-error bootstrap-lost-etcd",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Patroni lost its connection to etcd while bootstrapping the cluster"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Try again to finish the bootstrap.")},
-    {"no-leader", u"^howdah-error no-leader-elected",
+    {"no-leader",
+     u"^howdah-error no-leader-elected",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL is running, but no member has become the leader"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the Patroni log (howdahctl logs). Likely causes are maintenance "
-                                            "mode, member tags or a missing synchronous standby.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the Patroni log (%3). Likely causes are maintenance mode, member "
+                                            "tags or a missing synchronous standby."),
+     {TaskId::Logs}},
     {"disk-space", u"^howdah-error reinit-no-space (\\d+ MiB) (.+)",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
@@ -160,11 +170,12 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "To restore that cluster, set backup.start_from_backup in the project. To start with an empty "
                        "cluster, set a different backup.path; the old backups are kept.")},
-    {"no-leader", u"^howdah-error replica-no-leader",
+    {"no-leader",
+     u"^howdah-error replica-no-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the cluster has no leader to create the replica from"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Deploy again when the cluster has a leader. If no member becomes the leader, run howdahctl recover.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Deploy again when the cluster has a leader. If no member becomes the leader, run %3."),
+     {TaskId::Recover}},
     {"watchdog-unusable", u"^howdah-error watchdog-unusable (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the required watchdog cannot be used: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Give the host a watchdog that no other program uses, or set "
@@ -174,33 +185,40 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Add a watchdog device (/dev/watchdog) to the virtual machine, or set patroni.watchdog to "
                        "automatic. Containers have no watchdog. Then try again.")},
-    {"data-incomplete", u"^howdah-error data-incomplete|could not open file \"global/pg_filenode\\.map\"",
+    {"data-incomplete",
+     u"^howdah-error data-incomplete|could not open file \"global/pg_filenode\\.map\"",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data directory is incomplete, probably after an interrupted initdb or base backup"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Try again: Howdah moves the incomplete directory aside and recreates it. If the error "
                        "persists, the cluster has had a leader before: inspect the directory before you move it aside "
-                       "manually. A replica can be reinitialized (howdahctl reinit).")},
+                       "manually. A replica can be reinitialized (%3)."),
+     {TaskId::Reinit}},
 
     // What recovery to a moment ends with.
-    {"data-diverged", u"requested timeline \\d+ is not a child of this server's history",
+    {"data-diverged",
+     u"requested timeline \\d+ is not a child of this server's history",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the data directory is on a timeline that has diverged from the cluster's"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the member is a replica, reinitialize it (howdahctl reinit). To return "
-                                            "the cluster to that timeline, run howdahctl restore with --timeline.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "If the member is a replica, reinitialize it (%3). To return the cluster "
+                                            "to that timeline, run %4 with --timeline."),
+     {TaskId::Reinit},
+     {TaskId::Restore}},
     {"data-layout", u"^howdah-error restore-tablespaces (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "tablespace %1 is newer than the backup, and this host does not allow the "
                                             "mount namespace that keeps WAL replay away from it"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Take a backup and choose a later recovery target, or restore on a host that allows mounts.")},
-    {"disk-space", u"^howdah-error restore-space (\\d+ MiB) (.+)",
+    {"disk-space",
+     u"^howdah-error restore-space (\\d+ MiB) (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the restore was stopped because less than %1 was free on %2"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Free space or enlarge the disk, or restore in place (howdahctl restore --in-place).")},
-    {"disk-space", u"^howdah-error reinitialize-space (.+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Free space or enlarge the disk, or restore in place (%3)."),
+     {TaskId::Restore, "--in-place"}},
+    {"disk-space",
+     u"^howdah-error reinitialize-space (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "there is not enough disk space to reinitialize the member next to %1"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Enlarge the disk, or remove that copy (howdahctl copies --remove). Then run howdahctl recover.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Enlarge the disk, or remove that copy (%3). Then run %4."),
+     {TaskId::Copies, "--remove"},
+     {TaskId::Recover}},
     {"path-conflict", u"^howdah-error restore-directory (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the restored data needs the directory %1, which is in use or cannot be created"),

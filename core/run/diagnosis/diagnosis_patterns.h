@@ -1,5 +1,7 @@
 #pragma once
 
+#include "core/base/task_table.h"
+
 #include <QStringView>
 
 #include <span>
@@ -13,7 +15,9 @@ struct FailurePattern {
     const char *code; ///< see Error::code
     QStringView expression;
     const char *cause;
-    const char *hint; ///< null = none
+    const char *hint;     ///< null = none
+    TaskCall task{};      ///< %3 in the hint
+    TaskCall laterTask{}; ///< %4 in the hint
 };
 
 /// Most decisive first: where several match, the cause stands above its consequences.

@@ -50,22 +50,25 @@ constexpr FailurePattern ofExtract[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "A subscriber stops at a table that it lacks, and would get the rows of "
                                             "one that it has twice. Recover the whole database under a new name, or "
                                             "recover to a dump file.")},
-    {"extract-search-path", u"^howdah-error extract-search-path (.*)",
+    {"extract-search-path",
+     u"^howdah-error extract-search-path (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "nothing was loaded, because a function failed with an empty search path: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "For a table, run ALTER FUNCTION … SET search_path in the running cluster, and try again. For a "
-                       "database, restore with --only-copy, and read the copy with howdahctl copies --open.")},
+                       "database, restore with --only-copy, and read the copy with %3."),
+     {TaskId::Copies, "--open"}},
     {"extract-failed", u"^howdah-error extract-failed (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the data could not be transferred, and nothing was added to the cluster: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "If a role, type, function or tablespace is missing, create it and try "
                                             "again. Otherwise recover to a dump file.")},
-    {"copy-in-use", u"^howdah-error copy-in-use (.*)",
+    {"copy-in-use",
+     u"^howdah-error copy-in-use (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "a server or a restore is using %1"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "Close the copy (howdahctl copies --close), stop that server, or wait for the restore to finish.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Close the copy (%3), stop that server, or wait for the restore to finish."),
+     {TaskId::Copies, "--close"}},
     {"copy-incomplete", u"^howdah-error copy-incomplete (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is incomplete, because its restore or removal did not finish"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Repeat the restore, or remove the copy.")},

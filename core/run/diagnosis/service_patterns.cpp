@@ -18,11 +18,12 @@ constexpr FailurePattern ofServices[] = {
                                             "this one, so keepalived was not started"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Allow VRRP (IP protocol 112) between the load balancers, in both directions.")},
-    {"virtual-ip-missing", u"^howdah-error virtual-ip-missing (\\S+)",
+    {"virtual-ip-missing",
+     u"^howdah-error virtual-ip-missing (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "no load balancer has taken the virtual IP address %1"),
-     QT_TRANSLATE_NOOP(
-         "howdah::Diagnosis",
-         "keepalived takes it only while HAProxy and the pooler are running. Check them with howdahctl status.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "keepalived takes it only while HAProxy and the pooler are running. Check them with %3."),
+     {TaskId::Status}},
 
     // Disks
     {"disk-in-use", u"(/dev/\\S+?):? (?:is apparently in use by the system|is mounted|contains a mounted filesystem)",
@@ -144,12 +145,13 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "The access key or the instance role needs list, read, write and delete "
                                             "permissions on the bucket and prefix.")},
     // A HEAD request's answer has no body, so the reason is not in it.
-    {"repository-auth", u"HTTP request failed with 403",
+    {"repository-auth",
+     u"HTTP request failed with 403",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the object store rejected the credentials, or they lack permissions (HTTP 403)"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "With an access key, run howdahctl check to find the cause. With an instance role, check the "
-                       "role's policy, the bucket policy and the host's clock.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "With an access key, run %3 to find the cause. With an instance role, "
+                                            "check the role's policy, the bucket policy and the host's clock."),
+     {TaskId::Check}},
     {"tls-error", u"unable to verify certificate presented by '([^']+)': \\[\\d+\\] certificate has expired",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the certificate of %1 has expired"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Renew the certificate, or check the host's clock.")},
@@ -318,8 +320,8 @@ constexpr FailurePattern ofServices[] = {
     {"dependency-missing",
      u"extension \"([^\"]+)\" must be preloaded|(\\w+) (?:must|can only) be loaded via \"?shared_preload_libraries",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL has not loaded the library of %1%2 yet"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Run a rolling restart (howdahctl restart --role any PROJECT), then try again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run a rolling restart (%3), then try again."),
+     {TaskId::RollingRestart, "PROJECT"}},
     {"invalid-setting", u"unrecognized configuration parameter \"([^\"]+)\"",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "PostgreSQL does not recognize the parameter %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct the parameter in the project. It may belong to another PostgreSQL "

@@ -8,11 +8,16 @@ namespace {
 
 // Error codes of the programs and scripts in core/workflow/upgrade.
 constexpr FailurePattern ofUpgrade[] = {
-    {"pg-upgrade", u"^howdah-error pg-upgrade +(.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "pg_upgrade failed: %1"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct that, and rehearse the upgrade (howdahctl upgrade --rehearse).")},
-    {"leader-changed", u"^howdah-error upgrade-not-leader (\\S+)",
+    {"pg-upgrade",
+     u"^howdah-error pg-upgrade +(.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "pg_upgrade failed: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Correct that, and rehearse the upgrade (%3)."),
+     {TaskId::Upgrade, "--rehearse"}},
+    {"leader-changed",
+     u"^howdah-error upgrade-not-leader (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is no longer the leader"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the cluster with howdahctl status, and start the upgrade again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check the cluster with %3, and start the upgrade again."),
+     {TaskId::Status}},
     {"upgrade-transfer", u"^howdah-error upgrade-transfer (\\S+) (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not send the new files to %1: %2"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
@@ -29,19 +34,21 @@ constexpr FailurePattern ofUpgrade[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Remove the cause, then run ANALYZE on them. If an index calls a function that does not find an "
                        "object, run ALTER FUNCTION … SET search_path.")},
-    {"upgrade-outdated", u"^howdah-error upgrade-outdated (.*)",
+    {"upgrade-outdated",
+     u"^howdah-error upgrade-outdated (.*)",
      QT_TRANSLATE_NOOP(
          "howdah::Diagnosis",
          "the old version has been started on %1 since the upgrade copied it, so the upgraded data is outdated"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Run howdahctl upgrade PROJECT --rollback, which keeps %1, and then upgrade again.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Run %3, which keeps %1, and then upgrade again."),
+     {TaskId::Upgrade, "PROJECT --rollback"}},
     {"rollback-unavailable", u"^howdah-error rollback-programs (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the programs of the old version are not installed in %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install the old version's server and extension packages on this member.")},
-    {"copy-in-use", u"^howdah-error rollback-copy-open (.*)",
+    {"copy-in-use",
+     u"^howdah-error rollback-copy-open (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is open or in use"),
-     QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "Close it (howdahctl copies --close), or stop the server that runs on it.")},
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Close it (%3), or stop the server that runs on it."),
+     {TaskId::Copies, "--close"}},
 };
 
 } // namespace

@@ -1,15 +1,14 @@
 #include "core/run/engine/event_stream.h"
 
+#include "core/base/redacted.h"
+
 #include <QDateTime>
 
 namespace howdah {
 
-Error EventStream::redacted(Error error) const
+Error EventStream::redacted(const Error &error) const
 {
-    error.what = redacted(std::move(error.what));
-    error.hint = redacted(std::move(error.hint));
-    error.evidence = redacted(std::move(error.evidence));
-    return error;
+    return howdah::redacted(error, redactor_);
 }
 
 void EventStream::hand(RunEvent event)

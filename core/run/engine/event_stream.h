@@ -18,7 +18,7 @@ public:
     template <typename Event> void emitEvent(Event event) { hand(RunEvent{0, std::move(event)}); }
 
     [[nodiscard]] QString redacted(QString text) const { return redactor_.redact(std::move(text)); }
-    [[nodiscard]] Error redacted(Error error) const;
+    [[nodiscard]] Error redacted(const Error &error) const;
 
 private:
     void hand(RunEvent event);

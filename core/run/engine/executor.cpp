@@ -64,9 +64,10 @@ Result<Scheduler> checkedScheduler(const Plan &plan, const Transports &transport
         for (const Error &error : plan.blocked)
             reasons.append(error.what);
         return fail(
-            ErrorKind::Usage,
-            RunText::tr("The plan has blockers, so nothing was run: %1").arg(reasons.join(QStringLiteral("; "))),
-            plan.blocked.front().hint);
+            {ErrorKind::Usage,
+             RunText::tr("The plan has blockers, so nothing was run: %1").arg(reasons.join(QStringLiteral("; "))),
+             plan.blocked.front().hint,
+             {}});
     }
     Result<Scheduler> scheduler = Scheduler::of(plan);
     if (!scheduler)

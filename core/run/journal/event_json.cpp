@@ -1,6 +1,9 @@
 #include "core/run/journal/event_json.h"
 
+#include "core/base/task_table.h"
+
 #include <QDateTime>
+#include <QJsonArray>
 #include <QRegularExpression>
 
 #include <array>
@@ -69,6 +72,13 @@ struct Writer {
     {
         begin(QStringLiteral("step-failed"), event.host, event.step);
         json[QStringLiteral("error")] = toJson(event.error);
+        QJsonArray tasks;
+        for (const NextTask &task : event.error.hint.tasks)
+            tasks.append(QJsonObject{{QStringLiteral("name"), QLatin1String(taskRow(task.id).name)},
+                                     {QStringLiteral("subject"), task.subject},
+                                     {QStringLiteral("command"), task.command}});
+        if (!tasks.isEmpty())
+            json[QStringLiteral("tasks")] = tasks;
         json[QStringLiteral("ms")] = event.milliseconds;
     }
     void operator()(const StepCancelled &event) const
@@ -145,6 +155,11 @@ public:
         error.kind = inner.oneOf(QStringLiteral("kind"), allKinds);
         error.what = inner.text(QStringLiteral("what"));
         error.hint = inner.json_.value(QStringLiteral("hint")).toString();
+        for (const QJsonValue value : json_.value(u"tasks").toArray()) {
+            const QJsonObject task = value.toObject();
+            if (const TaskId id = taskRow(task.value(u"name").toString()).id; id != TaskId::None)
+                error.hint.tasks.push_back({id, task.value(u"subject").toString(), task.value(u"command").toString()});
+        }
         error.evidence = inner.json_.value(QStringLiteral("evidence")).toString();
         error.code = inner.json_.value(QStringLiteral("code")).toString();
         if (!inner.missing().isEmpty())

@@ -1,5 +1,6 @@
 #include "core/workflow/backup/backup_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/workflow/backup/backup_commands.h"
 #include "core/workflow/workflow_text.h"
@@ -85,7 +86,7 @@ Outcome BackupWorkflow::verify(const Prepared &prepared, const RunReport &report
     if (label.isEmpty() || label == newestBackup(prepared.project, prepared.facts, repository_))
         return {Error{ErrorKind::NotConverged,
                       WorkflowText::tr("pgBackRest reported success, but the repository lists no new backup"),
-                      WorkflowText::tr("Check access to the repository with howdahctl check."),
+                      advise(WorkflowText::tr("Check access to the repository with %1."), {taskCommand(TaskId::Check)}),
                       {}}};
     return {std::nullopt, WorkflowText::tr("backed up: %1").arg(label)};
 }

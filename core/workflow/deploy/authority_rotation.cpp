@@ -1,5 +1,6 @@
 #include "core/workflow/deploy/authority_rotation.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/project/availability/pooler.h"
@@ -43,23 +44,24 @@ void postponeHosts(Project &project, const ClusterFacts &facts, const QStringLis
     std::erase_if(project.hosts, [&](const Host &host) { return hosts.contains(host.name) && host.roles.empty(); });
 }
 
-QString saveAuthorityHint()
+Advice saveAuthorityHint()
 {
-    return WorkflowText::tr("Save it with howdahctl connect PROJECT --ca new-ca.pem.");
+    return advise(WorkflowText::tr("Save it with %1."), {taskCommand(TaskId::Connect, "PROJECT --ca new-ca.pem")});
 }
 
 /// No host trusts the old CA, so one run is enough.
-Result<QString> startWithNewAuthority(Snapshot &snapshot)
+Result<Advice> startWithNewAuthority(Snapshot &snapshot)
 {
     Secrets &secrets = snapshot.inputs.secrets;
     if (const Result<> made = replaceAuthority(snapshot.project, secrets, snapshot.when); !made)
         return fail(made.error());
-    return WorkflowText::tr("No host had a certificate, so the CA is replaced in one run. Clients that verify the "
-                            "server need the new CA file before they can connect.")
-           + QLatin1Char(' ') + saveAuthorityHint();
+    return joinAdvice(
+        {WorkflowText::tr("No host had a certificate, so the CA is replaced in one run. Clients that verify the "
+                          "server need the new CA file before they can connect."),
+         saveAuthorityHint()});
 }
 
-QString afterFirstStep(const Snapshot &snapshot, bool isRestarted)
+Advice afterFirstStep(const Snapshot &snapshot, bool isRestarted)
 {
     QStringList sentences{WorkflowText::tr("Step 1 of 3: every host trusts the new CA and the old one.")};
     if (isRestarted)
@@ -72,18 +74,18 @@ QString afterFirstStep(const Snapshot &snapshot, bool isRestarted)
                                          "server; it contains both CAs.")
                       : WorkflowText::tr("Clients that verify the server need the new CA file now, because the new CA "
                                          "has already replaced the invalid certificates of %1.")
-                            .arg(early.join(QStringLiteral(", "))))
-              << saveAuthorityHint()
-              << WorkflowText::tr("Every host also has it in %1. Then rotate the CA again.")
-                     .arg(tlsAuthorityFile(snapshot.project.cluster));
-    return sentences.join(QLatin1Char(' '));
+                            .arg(early.join(QStringLiteral(", "))));
+    return joinAdvice({sentences.join(u' '), saveAuthorityHint(),
+                       WorkflowText::tr("Every host also has it in %1. Then rotate the CA again.")
+                           .arg(tlsAuthorityFile(snapshot.project.cluster))});
 }
 
-QString afterStep(AuthorityChange change, const Snapshot &snapshot, bool isRestarted, const QStringList &postponed)
+Advice afterStep(AuthorityChange change, const Snapshot &snapshot, bool isRestarted, const QStringList &postponed)
 {
     QStringList sentences;
+    Advice first;
     if (change == AuthorityChange::Announced)
-        sentences << afterFirstStep(snapshot, isRestarted);
+        first = afterFirstStep(snapshot, isRestarted);
     else if (change == AuthorityChange::Changed)
         sentences << WorkflowText::tr("Step 2 of 3: all certificates are signed by the new CA, so clients that verify "
                                       "the server need the CA file of step 1. Rotate the CA again to stop trusting the "
@@ -101,7 +103,7 @@ QString afterStep(AuthorityChange change, const Snapshot &snapshot, bool isResta
             << (change == AuthorityChange::Announced
                     ? WorkflowText::tr("This run leaves out %1; deploy after step 2 to add new hosts.").arg(hosts)
                     : WorkflowText::tr("This run leaves out %1; deploy before step 3 to add new hosts.").arg(hosts));
-    return sentences.join(QLatin1Char(' '));
+    return joinAdvice({first, sentences.join(u' ')});
 }
 
 } // namespace
@@ -112,7 +114,7 @@ bool needsNewAuthority(const Snapshot &snapshot)
     return lacksAuthorityKey(snapshot.project, trial) && !completeCertificates(snapshot.project, trial, snapshot.when);
 }
 
-Result<QString> advanceAuthority(Snapshot &snapshot)
+Result<Advice> advanceAuthority(Snapshot &snapshot)
 {
     Secrets &secrets = snapshot.inputs.secrets;
     const bool canDeploy = !needsNewAuthority(snapshot);

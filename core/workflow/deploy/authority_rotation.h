@@ -9,6 +9,6 @@ namespace howdah {
 
 /// Puts the next step of a CA rotation into the snapshot's secrets, and returns what the user must do after it. If needsNewAuthority(), it also
 /// removes the new hosts from the snapshot's project: they can join once all hosts trust a CA that can issue their certificates.
-[[nodiscard]] Result<QString> advanceAuthority(Snapshot &snapshot);
+[[nodiscard]] Result<Advice> advanceAuthority(Snapshot &snapshot);
 
 } // namespace howdah

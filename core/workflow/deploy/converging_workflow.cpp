@@ -1,6 +1,7 @@
 #include "core/workflow/deploy/converging_workflow.h"
 
 #include "core/base/pause.h"
+#include "core/base/task_table.h"
 #include "core/cluster/journal/served_mark.h"
 #include "core/cluster/status/await_healthy.h"
 #include "core/plan/site/site_recipe.h"
@@ -21,11 +22,11 @@ Result<> verifyStandbySite(const ClusterStatus &status, const Project &project, 
     const Result<CommandOutput> output = leader.run(siteControl(project, {QStringLiteral("check")}), stop);
     if (!output || output->status == 0)
         return output ? Result<>() : fail(output.error());
-    return fail(ErrorKind::NotConverged,
-                WorkflowText::tr("%1 cannot open a new connection to the primary site %2")
-                    .arg(project.cluster, status.site->peer),
-                WorkflowText::tr("Update both with howdahctl deploy PROJECT --peer FILE."),
-                QString::fromUtf8(output->err).remove(QStringLiteral("howdah-error ")).trimmed());
+    return fail({ErrorKind::NotConverged,
+                 WorkflowText::tr("%1 cannot open a new connection to the primary site %2")
+                     .arg(project.cluster, status.site->peer),
+                 advise(WorkflowText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)}),
+                 QString::fromUtf8(output->err).remove(QStringLiteral("howdah-error ")).trimmed()});
 }
 
 } // namespace
@@ -70,8 +71,11 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
     const ClusterStatus &status = result_.status.emplace(awaitHealthy(project, facts, poll, stop));
     const std::shared_ptr<Transport> leader = session.transports().value(status.leader);
     if (!leader)
-        return fail(ErrorKind::NotConverged, WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
-                    WorkflowText::tr("Find the cause with howdahctl status, then deploy again."));
+        return fail(
+            {ErrorKind::NotConverged,
+             WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
+             advise(WorkflowText::tr("Find the cause with %1, then deploy again."), {taskCommand(TaskId::Status)}),
+             {}});
     markAsServed(project.id);
     const bool isStandby = status.site && status.site->role == SiteRole::Standby;
     Result<> served = isStandby ? verifyStandbySite(status, project, *leader, stop) : Result<>();
@@ -90,9 +94,10 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
     }
     if (const QString why = unhealthyText(status); served && !why.isEmpty())
         return fail(
-            ErrorKind::NotConverged,
-            WorkflowText::tr("every host matches the project, but %1 is not healthy: %2").arg(project.cluster, why),
-            unhealthyHint(status, session.options().projectFile));
+            {ErrorKind::NotConverged,
+             WorkflowText::tr("every host matches the project, but %1 is not healthy: %2").arg(project.cluster, why),
+             unhealthyHint(status, session.options().projectFile),
+             {}});
     return served;
 }
 

@@ -34,7 +34,7 @@ Result<Survey> DeployWorkflow::survey(ClusterSession &session, const std::stop_t
 
 Result<> DeployWorkflow::decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop)
 {
-    const Result<QString> next = applySecretChanges(changes_, snapshot, session);
+    const Result<Advice> next = applySecretChanges(changes_, snapshot, session);
     if (!next)
         return fail(next.error());
     nextStep_ = *next;

@@ -23,7 +23,7 @@ public:
     void announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop) override;
 
     /// What the user must do once the deployment has succeeded; "" = nothing.
-    [[nodiscard]] const QString &nextStep() const { return nextStep_; }
+    [[nodiscard]] const Advice &nextStep() const { return nextStep_; }
 
 private:
     [[nodiscard]] SurveyOptions surveyOptions() const override;
@@ -32,7 +32,7 @@ private:
 
     const std::shared_ptr<SecretStore> store_;
     const SecretChanges changes_;
-    QString nextStep_;
+    Advice nextStep_;
 };
 
 } // namespace howdah

@@ -95,7 +95,7 @@ Result<bool> generateMissingSecrets(const Project &project, Secrets &secrets)
     return certified ? Result<bool>(generated || *certified) : certified;
 }
 
-Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
+Result<Advice> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot, const ClusterSession &session)
 {
     if (const std::optional<Error> refused = refusalForTwoSites(changes, snapshot))
         return fail(*refused);
@@ -125,7 +125,7 @@ Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snaps
         if (const Result<> renewed = renewHostCertificates(snapshot, *changes.renewCertificates); !renewed)
             return fail(renewed.error());
     }
-    return changes.rotateAuthority ? advanceAuthority(snapshot) : QString();
+    return changes.rotateAuthority ? advanceAuthority(snapshot) : Advice();
 }
 
 Result<> storeSecretChanges(const SecretChanges &changes, const Snapshot &snapshot, SecretStore &store)

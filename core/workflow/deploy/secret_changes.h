@@ -23,8 +23,8 @@ struct SecretChanges {
 };
 
 /// Puts the new secrets into the snapshot's inputs; stores nothing. Returns what the user must do after the deployment, or "".
-[[nodiscard]] Result<QString> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot,
-                                                 const ClusterSession &session);
+[[nodiscard]] Result<Advice> applySecretChanges(const SecretChanges &changes, Snapshot &snapshot,
+                                                const ClusterSession &session);
 /// Stores the changed secrets, and leaves all others as the store has them by now.
 [[nodiscard]] Result<> storeSecretChanges(const SecretChanges &changes, const Snapshot &snapshot, SecretStore &store);
 /// After a deployment that put the snapshot's secrets into effect: removes the values that they replaced.

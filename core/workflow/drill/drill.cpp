@@ -1,5 +1,6 @@
 #include "core/workflow/drill/drill.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/alerts.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
@@ -28,7 +29,8 @@ std::optional<Error> drillHealthRefusal(const Snapshot &snapshot, const ClusterS
         return std::nullopt;
     Error error = refusal("cluster-unhealthy",
                           WorkflowText::tr("cannot run a drill: cluster %1 is unhealthy").arg(status.cluster),
-                          WorkflowText::tr("Resolve the problems that howdahctl status reports, then try again."));
+                          advise(WorkflowText::tr("Resolve the problems that %1 reports, then try again."),
+                                 {taskCommand(TaskId::Status)}));
     error.evidence = alerts.empty() ? QString() : alerts.front().what;
     return error;
 }
@@ -38,10 +40,11 @@ std::optional<Error> drillScheduleRefusal(const ClusterStatus &status)
     if (status.paused)
         return refusal("cluster-paused",
                        WorkflowText::tr("cannot run a drill: cluster %1 is paused").arg(status.cluster),
-                       WorkflowText::tr("Resume automatic failover with howdahctl resume."));
+                       advise(WorkflowText::tr("Resume automatic failover with %1."), {taskCommand(TaskId::Resume)}));
     if (status.scheduled)
-        return refusal("operation-pending", WorkflowText::tr("cannot run a drill: a switchover is scheduled"),
-                       WorkflowText::tr("Wait for it, or cancel it with howdahctl switchover --cancel."));
+        return refusal(
+            "operation-pending", WorkflowText::tr("cannot run a drill: a switchover is scheduled"),
+            advise(WorkflowText::tr("Wait for it, or cancel it with %1."), {taskCommand(TaskId::CancelSwitchover)}));
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
             return notInProject(member.name);
@@ -73,7 +76,8 @@ std::optional<Error> drillRoleRefusal(const Drill &drill, const Project &project
         return refusal(
             "no-candidate",
             WorkflowText::tr("cannot run a drill: no replica of %1 is ready for promotion").arg(status.cluster),
-            WorkflowText::tr("Check the replicas' lag and nofailover tags with howdahctl status."),
+            advise(WorkflowText::tr("Check the replicas' lag and nofailover tags with %1."),
+                   {taskCommand(TaskId::Status)}),
             reasons.join(QLatin1Char('\n')));
     const SynchronousMode mode = status.patroni.synchronousMode;
     if (memberOf(status, status.leader)->noFailover

@@ -2,6 +2,7 @@
 
 #include "core/base/line_splitter.h"
 #include "core/base/redactor.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/project/tls_names.h"
 #include "core/tools/host_script.h"
@@ -66,7 +67,8 @@ std::optional<Error> drillBlocker(const QString &leader, const Result<CommandOut
 {
     if (const std::optional<QString> failure = drillRequestFailure(output))
         return refusal("host-unreadable", WorkflowText::tr("cannot run a drill: could not check %1").arg(leader),
-                       WorkflowText::tr("Resolve the problems that howdahctl status reports, then try again."),
+                       advise(WorkflowText::tr("Resolve the problems that %1 reports, then try again."),
+                              {taskCommand(TaskId::Status)}),
                        *failure);
     const QByteArray reason = drillMarkerValue(output, "howdah-drill-blocker ");
     if (reason == "backup")
@@ -78,7 +80,8 @@ std::optional<Error> drillBlocker(const QString &leader, const Result<CommandOut
             "drill-blocked",
             WorkflowText::tr("cannot simulate a crash: PostgreSQL on %1 was not started by Patroni's service")
                 .arg(leader),
-            WorkflowText::tr("Restart the member with howdahctl restart, or run the drill with a switchover."));
+            advise(WorkflowText::tr("Restart the member with %1, or run the drill with a switchover."),
+                   {taskCommand(TaskId::Restart)}));
     if (reason == "watchdog")
         return refusal("watchdog-unusable",
                        WorkflowText::tr("cannot simulate a crash: the watchdog on %1 may be impossible to disarm "

@@ -1,5 +1,6 @@
 #include "core/workflow/drill/drill_plan.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -223,7 +224,8 @@ private:
                  result.figures.downtime
                      ? WorkflowText::tr("the test client could not read its rows through %1").arg(endpoint)
                      : WorkflowText::tr("writes through %1 did not resume after the leader had changed").arg(endpoint),
-                 WorkflowText::tr("Applications may be affected too. Check the cluster with howdahctl status."),
+                 advise(WorkflowText::tr("Applications may be affected too. Check the cluster with %1."),
+                        {taskCommand(TaskId::Status)}),
                  result.lastError});
         };
         appendDrillStep(plan_, writer_, drill_step::measure, WorkflowText::tr("Measure downtime and lost rows"),

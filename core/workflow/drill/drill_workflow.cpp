@@ -1,6 +1,7 @@
 #include "core/workflow/drill/drill_workflow.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/project/required_secrets.h"
 #include "core/run/survey/watch.h"
 #include "core/secrets/generate.h"
@@ -32,12 +33,12 @@ QStringList cleanUpDrill(const Plan &plan, ClusterSession &session)
 QStringList drillStateLines(const ClusterStatus &before, const ClusterStatus &now)
 {
     if (now.leader.isEmpty())
-        return {WorkflowText::tr("The cluster has no leader. Run howdahctl status to see why.")};
-    QStringList lines{now.isHealthy()
-                          ? WorkflowText::tr("%1 is the leader, and the cluster is healthy.").arg(now.leader)
-                          : WorkflowText::tr("%1 is the leader, but the cluster is unhealthy. Run howdahctl status to "
-                                             "see why.")
-                                .arg(now.leader)};
+        return {
+            advise(WorkflowText::tr("The cluster has no leader. Run %1 to see why."), {taskCommand(TaskId::Status)})};
+    QStringList lines{
+        now.isHealthy() ? Advice(WorkflowText::tr("%1 is the leader, and the cluster is healthy.").arg(now.leader))
+                        : advise(WorkflowText::tr("%1 is the leader, but the cluster is unhealthy. Run %2 to see why."),
+                                 {now.leader, taskCommand(TaskId::Status)})};
     if (now.leader != before.leader)
         lines << WorkflowText::tr("To restore the previous leader, switch over to %1.").arg(before.leader);
     return lines;

@@ -1,6 +1,7 @@
 #include "core/workflow/give_back/give_back.h"
 
 #include "core/adopt/adoption.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/metrics/monitoring_removal.h"
@@ -181,11 +182,12 @@ Plan planGiveBack(const Project &project, const ClusterFacts &facts, const PlanI
     // Once it has its data back, those of members that are stopped count no more.
     if (context->leader != primary
         && (oldDataOf(*context, *primary) == nullptr || saysLeader(context->factsOf(*context->leader)))) {
-        builder.refuse(refusal("leader-required",
-                               AdoptText::tr("%1 has the newest data, but the original primary is %2")
-                                   .arg(context->leader->name, primary->name),
-                               AdoptText::tr("run howdahctl switchover PROJECT --candidate %1, then undo the adoption")
-                                   .arg(primary->name)));
+        builder.refuse(refusal(
+            "leader-required",
+            AdoptText::tr("%1 has the newest data, but the original primary is %2")
+                .arg(context->leader->name, primary->name),
+            advise(AdoptText::tr("run %1, then undo the adoption"),
+                   {taskCommand(TaskId::Switchover, QStringLiteral("PROJECT --candidate %1").arg(primary->name))})));
         return builder.finish(redactor);
     }
     if (const std::optional<Error> backlog = refusalOfBacklog(project.cluster, facts.values())) {

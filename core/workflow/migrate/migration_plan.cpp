@@ -1,5 +1,6 @@
 #include "core/workflow/migrate/migration_plan.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/plan/context.h"
 #include "core/project/access/users.h"
@@ -139,7 +140,7 @@ std::optional<Error> MigrationCourse::refused() const
     if (!snapshot.facts.contains(leader) || (migration && migration->phase == MigrationStatus::Phase::Unknown))
         return refusal("no-leader",
                        WorkflowText::tr("cluster %1 has no leader that answers").arg(snapshot.project.cluster),
-                       WorkflowText::tr("find the cause with howdahctl status"));
+                       advise(WorkflowText::tr("find the cause with %1"), {taskCommand(TaskId::Status)}));
     if (prepares && !order.source.isEmpty() && !hasBegun())
         return std::nullopt;
     if (!migration || (prepares && !hasBegun()))

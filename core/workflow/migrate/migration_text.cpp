@@ -2,8 +2,10 @@
 
 #include "core/base/amount.h"
 #include "core/base/line_splitter.h"
+#include "core/base/task_table.h"
 #include "core/project/access/users.h"
 #include "core/project/connection_string.h"
+#include "core/workflow/outcome_details.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -132,7 +134,7 @@ QStringList unlockLines(const QJsonObject &result)
 }
 
 /// `found` has the database's owner, and a login that can use it. A cutover of an earlier release has neither.
-QStringList connectionLines(const Project &project, const QString &name, const QJsonObject &found)
+void addConnection(Outcome &outcome, const Project &project, const QString &name, const QJsonObject &found)
 {
     const auto known = std::ranges::find(project.postgres.databases, name, &Database::name);
     const bool isKnown = known != project.postgres.databases.end();
@@ -141,26 +143,28 @@ QStringList connectionLines(const Project &project, const QString &name, const Q
     const ConnectionWish wish{.database = {name, login.isEmpty() ? QStringLiteral("USER") : login, {}},
                               .pooled = true,
                               .user = user != nullptr ? user->name : QString()};
-    QStringList lines{QStringLiteral("  ") + connectionString(project, ConnectionForm::Uri, wish)};
+    QStringList &lines = outcome.details;
+    lines << QStringLiteral("  ") + connectionString(project, ConnectionForm::Uri, wish);
     if (login.isEmpty())
         lines << WorkflowText::tr("No login can use %1 yet. Add a user, and grant it access.").arg(name);
     else if (!found.value(u"has_password").toBool(true) && user == nullptr)
         lines << WorkflowText::tr("%1 has no password yet. Set one on the leader, with \\password in psql.").arg(login);
     if (!isKnown)
-        lines << WorkflowText::tr("Add %1 to the project with howdahctl users PROJECT --adopt.").arg(name);
-    return lines;
+        addDetail(outcome, advise(WorkflowText::tr("Add %1 to the project with %2."),
+                                  {name, taskCommand(TaskId::Users, "PROJECT --adopt")}));
 }
 
-QStringList cutoverLines(const MigrationCourse &course, const QJsonObject &result)
+void addCutover(Outcome &outcome, const MigrationCourse &course, const QJsonObject &result)
 {
-    QStringList lines = comparisonLines(result) << WorkflowText::tr("Connect the applications to:");
+    QStringList &lines = outcome.details;
+    lines << comparisonLines(result) << WorkflowText::tr("Connect the applications to:");
     for (const QJsonValue name : course.request().value(u"databases").toObject())
-        lines << connectionLines(course.snapshot.project, name.toString(),
-                                 result.value(u"logins").toObject().value(name.toString()).toObject());
+        addConnection(outcome, course.snapshot.project, name.toString(),
+                      result.value(u"logins").toObject().value(name.toString()).toObject());
     lines << WorkflowText::tr("Roles that the cluster had before keep the cluster's passwords. Take a backup now.");
     for (const QString &name : result.value(u"kept").toVariant().toStringList())
         lines << WorkflowText::tr("The database that had the name before is kept as %1.").arg(name);
-    return lines + unlockLines(result);
+    lines << unlockLines(result);
 }
 
 } // namespace
@@ -221,10 +225,12 @@ Outcome migrationOutcome(const MigrationCourse &course, const QJsonObject &resul
                 details + differenceLines(result, true)};
     if (!result.contains(u"compared"))
         return {std::nullopt, WorkflowText::tr("the migration from %1 has ended").arg(source), unlockLines(result)};
-    return {std::nullopt,
-            WorkflowText::tr("migrated %1 from %2; the cutover took %3")
-                .arg(migratedNames(course), source, spanOfMigration(result.value(u"seconds"))),
-            details + cutoverLines(course, result)};
+    Outcome outcome{std::nullopt,
+                    WorkflowText::tr("migrated %1 from %2; the cutover took %3")
+                        .arg(migratedNames(course), source, spanOfMigration(result.value(u"seconds"))),
+                    details};
+    addCutover(outcome, course, result);
+    return outcome;
 }
 
 } // namespace howdah

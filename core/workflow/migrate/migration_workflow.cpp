@@ -1,5 +1,6 @@
 #include "core/workflow/migrate/migration_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/ask_server.h"
 #include "core/run/diagnosis/diagnosis.h"
 #include "core/run/survey/watch.h"
@@ -144,8 +145,8 @@ Outcome MigrationWorkflow::verify(const Prepared &prepared, const RunReport &rep
     std::optional<Error> error = failureOf(report);
     if (error && error->kind == ErrorKind::Cancelled
         && report.startedSteps.contains(course.leader + QStringLiteral("/migration-copy")))
-        error->hint = WorkflowText::tr("The copy continues on %1. Follow or abort it with howdahctl migrate PROJECT.")
-                          .arg(course.leader);
+        error->hint = advise(WorkflowText::tr("The copy continues on %1. Follow or abort it with %2."),
+                             {course.leader, taskCommand(TaskId::Migrate, "PROJECT")});
     for (const MigrationFinding &finding : migrationFindings(result_, course.leader)) {
         inspection_.findings.push_back(finding);
         error = finding.error;

@@ -1,5 +1,6 @@
 #include "core/workflow/operation/operation_change.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -59,10 +60,11 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
-    return WaitState::failed({ErrorKind::NotConverged,
-                              WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
-                              WorkflowText::tr("The operation may still complete. Check with howdahctl status."),
-                              answer.text});
+    return WaitState::failed(
+        {ErrorKind::NotConverged,
+         WorkflowText::tr("%1: not confirmed after %2 s").arg(title).arg(input.elapsed.count()),
+         advise(WorkflowText::tr("The operation may still complete. Check with %1."), {taskCommand(TaskId::Status)}),
+         answer.text});
 }
 
 Change requestAndWait(const Operation &operation, const OperationContext &context, const QString &title)
@@ -175,24 +177,25 @@ Change switchoverIfLeader(const Project &project, const QString &member, const S
                  const QString leader = clusterStatus(project, input.facts).leader;
                  return WaitState{leader.isEmpty() ? Kind::Pending : leader == member ? Kind::Met : Kind::SkipChange};
              }};
-    change.until = Wait{
-        WorkflowText::tr("another member is the leader"), 120s, [=](const WaitInput &input) {
-            const ClusterStatus now = clusterStatus(project, input.facts);
-            const OperationAnswer answer = answerOf(Switchover{}, input.output);
-            // The member may need longer to rejoin, so the caller waits for that.
-            if (!now.leader.isEmpty() && now.leader != member)
-                return WaitState{Kind::Met, leaderNews(context.before, now)};
-            if (input.expired)
-                return WaitState::failed(
-                    {ErrorKind::NotConverged, WorkflowText::tr("The switchover from %1 did not complete").arg(member),
-                     WorkflowText::tr("Check the replicas' lag and nofailover tags with howdahctl status."),
-                     answer.text});
-            // While it shuts down it still holds the leader lock, and Patroni may answer that the result is unknown.
-            const bool isRefused =
-                now.leader == member && saysRunning(input.facts.value(member)) && answer.answered != Answered::Done;
-            return isRefused ? WaitState{Kind::Repeat, answer.text}
-                             : WaitState{Kind::Pending, leaderNews(context.before, now)};
-        }};
+    change.until = Wait{WorkflowText::tr("another member is the leader"), 120s, [=](const WaitInput &input) {
+                            const ClusterStatus now = clusterStatus(project, input.facts);
+                            const OperationAnswer answer = answerOf(Switchover{}, input.output);
+                            // The member may need longer to rejoin, so the caller waits for that.
+                            if (!now.leader.isEmpty() && now.leader != member)
+                                return WaitState{Kind::Met, leaderNews(context.before, now)};
+                            if (input.expired)
+                                return WaitState::failed(
+                                    {ErrorKind::NotConverged,
+                                     WorkflowText::tr("The switchover from %1 did not complete").arg(member),
+                                     advise(WorkflowText::tr("Check the replicas' lag and nofailover tags with %1."),
+                                            {taskCommand(TaskId::Status)}),
+                                     answer.text});
+                            // While it shuts down it still holds the leader lock, and Patroni may answer that the result is unknown.
+                            const bool isRefused = now.leader == member && saysRunning(input.facts.value(member))
+                                                   && answer.answered != Answered::Done;
+                            return isRefused ? WaitState{Kind::Repeat, answer.text}
+                                             : WaitState{Kind::Pending, leaderNews(context.before, now)};
+                        }};
     return change;
 }
 

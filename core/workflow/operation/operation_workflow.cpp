@@ -1,5 +1,6 @@
 #include "core/workflow/operation/operation_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -147,7 +148,7 @@ Error unreachableMember(const Snapshot &snapshot, const QString &member)
     Error error = snapshot.failures.value(
         member, {{},
                  WorkflowText::tr("no member of %1 is responding").arg(snapshot.project.cluster),
-                 WorkflowText::tr("Run howdahctl status to see which hosts are reachable."),
+                 advise(WorkflowText::tr("Run %1 to see which hosts are reachable."), {taskCommand(TaskId::Status)}),
                  {}});
     error.kind = ErrorKind::Connect;
     return error;

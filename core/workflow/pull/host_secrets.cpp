@@ -1,5 +1,6 @@
 #include "core/workflow/pull/host_secrets.h"
 
+#include "core/base/task_table.h"
 #include "core/base/unicode.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/monitoring/alertmanager_config.h"
@@ -219,30 +220,34 @@ Result<HostSecrets> secretsOnHosts(const Project &project, const ClusterFacts &f
     return result;
 }
 
-QString howToReplace(const Project &project, const QString &name)
+Advice howToReplace(const Project &project, const QString &name)
 {
     if (secret_name::isClientPassword(name))
-        return WorkflowText::tr("PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; "
-                                "applications that have it keep working. Store it as \"%2\" in the secrets, or set a "
-                                "new one with howdahctl rotate PROJECT %2.")
-            .arg(name.section(u'/', 1), name);
+        return advise(
+            WorkflowText::tr(
+                "PostgreSQL stores only a hash of the password of role %1, so it cannot be recovered; applications "
+                "that have it keep working. Store it as \"%2\" in the secrets, or set a new one with %3."),
+            {name.section(u'/', 1), name, taskCommand(TaskId::Rotate, "PROJECT %1", name)});
     if (name == QLatin1String(secret_name::authorityKey))
-        return WorkflowText::tr("The CA key of cluster %1 is never copied to a host, and is needed only to add a host "
-                                "or renew a certificate. Replace the CA with three runs of howdahctl renew PROJECT "
-                                "--authority (desktop app: Maintenance > Rotate the CA).")
-            .arg(project.cluster);
+        return advise(
+            WorkflowText::tr(
+                "The CA key of cluster %1 is never copied to a host, and is needed only to add a host or renew a "
+                "certificate. Replace the CA with three runs of %2 (desktop app: Maintenance > Rotate the CA)."),
+            {project.cluster, taskCommand(TaskId::RotateAuthority)});
     if (name.startsWith(QLatin1String("tls/")))
-        return WorkflowText::tr("No host that answered has this certificate or key. Run howdahctl pull PROJECT "
-                                "--with-secrets when all hosts are reachable; a host that was reinstalled gets a new "
-                                "certificate after howdahctl renew PROJECT --authority.");
+        return advise(WorkflowText::tr("No host that answered has this certificate or key. Run %1 when all hosts are "
+                                       "reachable; a host that was reinstalled gets a new certificate after %2."),
+                      {taskCommand(TaskId::Pull, "PROJECT --with-secrets"), taskCommand(TaskId::RotateAuthority)});
     if (isRepositoryPassphrase(name))
-        return WorkflowText::tr("No host that answered has this passphrase, and the existing backups cannot be read "
-                                "without it. Run howdahctl pull PROJECT --with-secrets when all hosts are reachable, "
-                                "or store a new one as \"%1\" and change the path of the repository.")
-            .arg(name);
-    return WorkflowText::tr("No host that answered has this secret. Run howdahctl pull PROJECT --with-secrets when all "
-                            "hosts are reachable, or set a new value with howdahctl rotate PROJECT %1.")
-        .arg(name);
+        return advise(
+            WorkflowText::tr(
+                "No host that answered has this passphrase, and the existing backups cannot be read without it. Run %2 "
+                "when all hosts are reachable, or store a new one as \"%1\" and change the path of the repository."),
+            {name, taskCommand(TaskId::Pull, "PROJECT --with-secrets")});
+    return advise(
+        WorkflowText::tr(
+            "No host that answered has this secret. Run %1 when all hosts are reachable, or set a new value with %2."),
+        {taskCommand(TaskId::Pull, "PROJECT --with-secrets"), taskCommand(TaskId::Rotate, "PROJECT %1", name)});
 }
 
 } // namespace howdah

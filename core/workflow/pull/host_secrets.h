@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/advice.h"
 #include "core/facts/facts.h"
 #include "core/project/project.h"
 #include "core/secrets/secret_store.h"
@@ -18,6 +19,6 @@ struct HostSecrets {
 [[nodiscard]] Result<HostSecrets> secretsOnHosts(const Project &project, const ClusterFacts &facts);
 
 /// For a name in HostSecrets::unknown: why the secret cannot be recovered, and the command that replaces it.
-[[nodiscard]] QString howToReplace(const Project &project, const QString &name);
+[[nodiscard]] Advice howToReplace(const Project &project, const QString &name);
 
 } // namespace howdah

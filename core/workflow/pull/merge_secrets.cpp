@@ -1,5 +1,6 @@
 #include "core/workflow/pull/merge_secrets.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/recipes/stale_files.h"
 #include "core/project/repositories.h"
 #include "core/project/site/peer_site.h"
@@ -120,8 +121,9 @@ Result<MergedSecrets> mergeSecrets(const Pulled &pulled, const Secrets &stored)
         merged.notes << howToReplace(pulled.project, name);
     }
     if (dropOutdatedPeerSecrets(pulled, secrets))
-        merged.notes << WorkflowText::tr("The copies of the other site's secrets were out of date. Copy them again "
-                                         "with howdahctl deploy PROJECT --peer FILE.");
+        merged.notes << advise(
+            WorkflowText::tr("The copies of the other site's secrets were out of date. Copy them again with %1."),
+            {taskCommand(TaskId::DeployBothSites)});
     return merged;
 }
 

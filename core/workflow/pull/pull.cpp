@@ -1,5 +1,6 @@
 #include "core/workflow/pull/pull.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/gather.h"
 #include "core/plan/context.h"
 #include "core/platform/platform.h"
@@ -179,10 +180,11 @@ Result<Pulled> pullProject(const PullSource &source, const TransportFactory &con
     if (!clusters)
         return fail(clusters.error());
     if (clusters->size() > 1)
-        return fail(ErrorKind::Usage,
-                    WorkflowText::tr("%1 has deployment records of several clusters: %2")
-                        .arg(source.member.name, clusters->join(QStringLiteral(", "))),
-                    WorkflowText::tr("Choose one with howdahctl pull --cluster."));
+        return fail({ErrorKind::Usage,
+                     WorkflowText::tr("%1 has deployment records of several clusters: %2")
+                         .arg(source.member.name, clusters->join(QStringLiteral(", "))),
+                     advise(WorkflowText::tr("Choose one with %1."), {taskCommand(TaskId::Pull, "--cluster")}),
+                     {}});
     if (clusters->size() == 1) {
         const Result<ClusterRecord> record = readRecord(source, clusters->first(), **transport, stop);
         return record ? pullRecord(source, *record, **transport, connect, stop) : fail(record.error());
@@ -237,11 +239,11 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
         !found)
         return fail(found.error());
     if (pulled.record.value_or(record).latest().id != record.latest().id)
-        return fail(
-            refusal("stale-files",
-                    WorkflowText::tr("cluster %1 has a newer revision on a host that the project does not list yet")
-                        .arg(project.cluster),
-                    WorkflowText::tr("Pull into a new project file with howdahctl pull --from.")));
+        return fail(refusal(
+            "stale-files",
+            WorkflowText::tr("cluster %1 has a newer revision on a host that the project does not list yet")
+                .arg(project.cluster),
+            advise(WorkflowText::tr("Pull into a new project file with %1."), {taskCommand(TaskId::Pull, "--from")})));
     keys += missingFiles(pulled.project);
     return withFilesAndNotes(std::move(pulled), keys);
 }

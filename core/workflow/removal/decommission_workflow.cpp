@@ -1,5 +1,6 @@
 #include "core/workflow/removal/decommission_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/migration_status.h"
@@ -53,7 +54,8 @@ void refuseWhatTheProjectLacks(const Project &project, const ClusterFacts &facts
             "stale-files",
             WorkflowText::tr("cannot decommission cluster %1: the project lacks %2, which the last deployment had")
                 .arg(project.cluster, missing.join(QStringLiteral(", "))),
-            WorkflowText::tr("Update the project with howdahctl pull PROJECT, or add what is missing."),
+            advise(WorkflowText::tr("Update the project with %1, or add what is missing."),
+                   {taskCommand(TaskId::Pull, "PROJECT")}),
             revisionText(record->latest())));
 }
 

@@ -1,5 +1,6 @@
 #include "core/workflow/removal/remove_host.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/plan/client_guard/client_guard.h"
@@ -16,7 +17,7 @@ namespace howdah {
 
 namespace {
 
-Error removalRefused(const QString &what, const QString &hint)
+Error removalRefused(const QString &what, const Advice &hint)
 {
     return refusal("removal-blocked", what, hint);
 }
@@ -48,8 +49,9 @@ Result<> checkRemovalOrder(const Project &project, const RemovalOrder &order)
 Result<> checkRemainingProject(const Project &after, const Host &host)
 {
     if (after.withRole(Role::Postgres).empty())
-        return fail(removalRefused(WorkflowText::tr("cannot remove %1: it is the only PostgreSQL host").arg(host.name),
-                                   WorkflowText::tr("To shut the cluster down, use howdahctl decommission.")));
+        return fail(removalRefused(
+            WorkflowText::tr("cannot remove %1: it is the only PostgreSQL host").arg(host.name),
+            advise(WorkflowText::tr("To shut the cluster down, use %1."), {taskCommand(TaskId::Decommission)})));
     for (const Finding &finding : validate(after)) {
         if (finding.severity != Severity::Problem)
             continue;
@@ -84,15 +86,15 @@ bool hasOtherStandby(const Project &project, const ClusterStatus &status, const 
 std::optional<Error> memberRefusal(const Project &project, const Host &host, const ClusterStatus &status)
 {
     if (status.leader == host.name)
-        return removalRefused(
-            WorkflowText::tr("cannot remove %1: it is the leader").arg(host.name),
-            WorkflowText::tr("Switch over to another member first (howdahctl switchover PROJECT), then remove it."));
+        return removalRefused(WorkflowText::tr("cannot remove %1: it is the leader").arg(host.name),
+                              advise(WorkflowText::tr("Switch over to another member first (%1), then remove it."),
+                                     {taskCommand(TaskId::Switchover, "PROJECT")}));
     if (status.paused)
         return removalRefused(
             WorkflowText::tr("cannot remove %1: the cluster is paused, so Patroni would not release its replication "
                              "slot or choose another synchronous standby")
                 .arg(host.name),
-            WorkflowText::tr("Resume the cluster first (howdahctl resume PROJECT)."));
+            advise(WorkflowText::tr("Resume the cluster first (%1)."), {taskCommand(TaskId::Resume, "PROJECT")}));
     if (status.scheduled && status.scheduled->to == host.name)
         return removalRefused(WorkflowText::tr("cannot remove %1: a switchover to it is scheduled").arg(host.name),
                               WorkflowText::tr("Cancel the switchover first."));
@@ -152,8 +154,9 @@ std::optional<Error> removalRefusal(const Project &project, const Project &after
     const Host &host = *project.findHost(order.host);
     const ClusterStatus status = clusterStatus(project, facts);
     if (status.leader.isEmpty())
-        return removalRefused(WorkflowText::tr("cannot remove %1: the cluster has no leader").arg(host.name),
-                              WorkflowText::tr("Wait for the failover, or run howdahctl recover PROJECT."));
+        return removalRefused(
+            WorkflowText::tr("cannot remove %1: the cluster has no leader").arg(host.name),
+            advise(WorkflowText::tr("Wait for the failover, or run %1."), {taskCommand(TaskId::Recover, "PROJECT")}));
     std::optional<Error> refusal = facts.contains(host.name) ? std::nullopt : unreachableRefusal(order, status);
     if (!refusal && host.has(Role::Postgres))
         refusal = memberRefusal(project, host, status);

@@ -1,5 +1,6 @@
 #include "core/workflow/restore/recovery_waits.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
 #include "core/workflow/restore/point_in_time/restore_picture.h"
@@ -22,7 +23,7 @@ std::chrono::seconds electionLimit(const Project &project)
     return std::chrono::seconds(project.patroni.ttl + 2 * project.patroni.loopWait + 60);
 }
 
-WaitState pendingOr(const WaitInput &input, const QString &what, const QString &hint, const QString &evidence = {})
+WaitState pendingOr(const WaitInput &input, const QString &what, const Advice &hint, const QString &evidence = {})
 {
     return input.expired ? WaitState::failed({ErrorKind::NotConverged, what, hint, evidence}) : WaitState{};
 }
@@ -30,7 +31,7 @@ WaitState pendingOr(const WaitInput &input, const QString &what, const QString &
 WaitState awaitAnyEtcdMember(const WaitInput &input)
 {
     return pendingOr(input, WorkflowText::tr("no etcd member is healthy"),
-                     WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd."));
+                     advise(WorkflowText::tr("See %1."), {taskCommand(TaskId::Logs, "PROJECT HOST --of etcd")}));
 }
 
 QStringList healthyEtcdHosts(const Project &project, const ClusterFacts &facts)
@@ -43,19 +44,20 @@ QStringList healthyEtcdHosts(const Project &project, const ClusterFacts &facts)
     return hosts;
 }
 
-QString noLeaderHint(const ClusterStatus &status, const QString &member, const QStringList &unreadable)
+Advice noLeaderHint(const ClusterStatus &status, const QString &member, const QStringList &unreadable)
 {
     if (status.paused)
-        return WorkflowText::tr("The cluster is paused. Resume it (howdahctl resume PROJECT), or fail over manually "
-                                "(howdahctl failover PROJECT %1).")
-            .arg(member);
+        return advise(WorkflowText::tr("The cluster is paused. Resume it (%1), or fail over manually (%2)."),
+                      {taskCommand(TaskId::Resume, "PROJECT"), taskCommand(TaskId::Failover, "PROJECT %1", member)});
     if (!unreadable.isEmpty())
-        return WorkflowText::tr("%1 may lack commits that exist only on %2. Bring %2 back online, and run howdahctl "
-                                "recover again. To discard those commits instead: howdahctl failover PROJECT %1")
-            .arg(member, unreadable.join(QStringLiteral(", ")));
-    return WorkflowText::tr("See howdahctl logs PROJECT %1. If Patroni does not promote the member because it lags too "
-                            "much or was not the synchronous standby, run howdahctl failover PROJECT %1.")
-        .arg(member);
+        return advise(WorkflowText::tr("%1 may lack commits that exist only on %2. Bring %2 back online, and run %3 "
+                                       "again. To discard those commits instead: %4"),
+                      {member, unreadable.join(QStringLiteral(", ")), taskCommand(TaskId::Recover),
+                       taskCommand(TaskId::Failover, "PROJECT %1", member)});
+    return advise(
+        WorkflowText::tr("See %1. If Patroni does not promote the member because it lags too much or was not the "
+                         "synchronous standby, run %2."),
+        {taskCommand(TaskId::Logs, "PROJECT %1", member), taskCommand(TaskId::Failover, "PROJECT %1", member)});
 }
 
 QString changeSince(const RecoveryPicture &restore, const ClusterStatus &now, const ClusterFacts &facts)
@@ -88,9 +90,10 @@ Wait waitForEtcdQuorum(const Project &project)
                 }
                 return pendingOr(
                     input, WorkflowText::tr("etcd has no quorum after 90 s"),
-                    WorkflowText::tr("See howdahctl logs PROJECT HOST --of etcd. If a member's data directory is "
-                                     "corrupt, rename it (mv %1 %1.damaged) and run howdahctl recover again.")
-                        .arg(etcdDataDirectory(project)),
+                    advise(WorkflowText::tr("See %2. If a member's data directory is corrupt, rename it (mv %1 "
+                                            "%1.damaged) and run %3 again."),
+                           {etcdDataDirectory(project), taskCommand(TaskId::Logs, "PROJECT HOST --of etcd"),
+                            taskCommand(TaskId::Recover)}),
                     states.join(QStringLiteral("; ")));
             }};
 }
@@ -154,7 +157,7 @@ Wait waitForReplica(const Project &project, const QString &member)
                     WorkflowText::tr("%1 is still being initialized; this continues in the background").arg(member)};
             return pendingOr(
                 input, WorkflowText::tr("%1 is not replicating from the leader yet (state: \"%2\")").arg(member, state),
-                WorkflowText::tr("Patroni keeps trying. Check with howdahctl status."));
+                advise(WorkflowText::tr("Patroni keeps trying. Check with %1."), {taskCommand(TaskId::Status)}));
         }};
 }
 

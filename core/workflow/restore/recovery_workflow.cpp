@@ -1,8 +1,10 @@
 #include "core/workflow/restore/recovery_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/plan/upgrade_state.h"
+#include "core/workflow/outcome_details.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/point_in_time/restore_picture.h"
 #include "core/workflow/restore/recover/recovery_request.h"
@@ -18,11 +20,11 @@ namespace howdah {
 
 namespace {
 
-void appendHint(Error &error, const QString &sentence)
+void appendHint(Error &error, const Advice &sentence)
 {
-    if (!error.hint.isEmpty())
-        error.hint += error.hint.endsWith(QLatin1Char('.')) ? QStringLiteral(" ") : QStringLiteral(". ");
-    error.hint += sentence;
+    if (!error.hint.isEmpty() && !error.hint.endsWith(u'.'))
+        error.hint += u'.';
+    error.hint = joinAdvice({error.hint, sentence});
 }
 
 /// What the finished steps have left on the hosts.
@@ -55,9 +57,9 @@ Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPict
     if (picture.restore.inPlace && (isBeforeSwap || report.undo == RunReport::Undo::Done)) {
         error.what +=
             WorkflowText::tr("; the cluster has its previous data, but %1 is not a replica").arg(picture.restore.on);
-        appendHint(error, WorkflowText::tr(
-                              "Repeat the in-place restore to continue, or run howdahctl recover to reinitialize %1.")
-                              .arg(picture.restore.on));
+        appendHint(error,
+                   advise(WorkflowText::tr("Repeat the in-place restore to continue, or run %2 to reinitialize %1."),
+                          {picture.restore.on, taskCommand(TaskId::Recover)}));
     } else if (isBeforeSwap) {
         error.what += WorkflowText::tr("; the cluster was not changed");
         appendHint(error, WorkflowText::tr("If files remain in %1, a restore to the same target reuses them.")
@@ -65,12 +67,12 @@ Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPict
     } else if (report.undo == RunReport::Undo::Done) {
         error.what += WorkflowText::tr("; Patroni was started again with the previous data");
     } else if (wasDown) {
-        appendHint(error, WorkflowText::tr("The cluster may be down; run howdahctl recover."));
+        appendHint(error, advise(WorkflowText::tr("The cluster may be down; run %1."), {taskCommand(TaskId::Recover)}));
         if (!kept.isEmpty())
             appendHint(error, WorkflowText::tr("The previous data is in %1.").arg(kept.join(QStringLiteral(", "))));
     } else if (error.kind == ErrorKind::Cancelled || error.hint.isEmpty()) {
-        appendHint(error,
-                   WorkflowText::tr("Completed steps remain in effect; howdahctl recover shows the remaining steps."));
+        appendHint(error, advise(WorkflowText::tr("Completed steps remain in effect; %1 shows the remaining steps."),
+                                 {taskCommand(TaskId::Recover)}));
     }
     return error;
 }
@@ -84,17 +86,19 @@ Outcome outcomeOf(const RecoveryResult &result)
             : WorkflowText::tr("done: the restored data directory is ready next to the current one");
     if (result.restored)
         outcome.details << result.restored->sentences();
-    outcome.details << withheldSlotsText(result.after.logical.withheld);
+    addDetail(outcome, withheldSlotsText(result.after.logical.withheld));
     for (const QString &kept : result.kept)
         outcome.details << WorkflowText::tr("kept: %1").arg(kept);
     if (result.isOnlyCopy)
-        outcome.details << WorkflowText::tr("To open or remove the copy, use howdahctl copies.");
+        addDetail(outcome,
+                  advise(WorkflowText::tr("To open or remove the copy, use %1."), {taskCommand(TaskId::Copies)}));
     if (result.after.leader.isEmpty() || !result.open.isEmpty())
         outcome.error = {ErrorKind::NotConverged,
                          result.after.leader.isEmpty()
                              ? WorkflowText::tr("all steps ran, but the cluster has no leader")
                              : WorkflowText::tr("%1 is the leader, but some steps failed").arg(result.after.leader),
-                         WorkflowText::tr("Check with howdahctl status; howdahctl recover shows the remaining steps."),
+                         advise(WorkflowText::tr("Check with %1; %2 shows the remaining steps."),
+                                {taskCommand(TaskId::Status), taskCommand(TaskId::Recover)}),
                          result.open.join(QLatin1Char('\n'))};
     return outcome;
 }
@@ -198,9 +202,9 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
         if (step.act != RecoveryAct::BackUp || report.failed == 0)
             return {withClusterState(*failure, step, planned, report, result.kept, wasDown)};
         result.open << describe(*failure)
-                    << WorkflowText::tr(
-                           "%1 has no backup yet; run howdahctl recover to take it and to start the remaining replicas")
-                           .arg(step.host);
+                    << advise(WorkflowText::tr(
+                                  "%1 has no backup yet; run %2 to take it and to start the remaining replicas"),
+                              {step.host, taskCommand(TaskId::Recover)});
     }
     const Result<Survey> found = session.survey({.live = true}, stop);
     if (!found)

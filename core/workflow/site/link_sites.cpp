@@ -1,5 +1,6 @@
 #include "core/workflow/site/link_sites.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/rotation.h"
 #include "core/plan/site/site_digests.h"
@@ -30,8 +31,9 @@ Result<bool> isPrimaryOfTheTwo(const SiteView &own, const SiteView &peer)
     return fail(refusal("site-role",
                         WorkflowText::tr("could not tell whether %1 or %2 is the primary site")
                             .arg(own.project.cluster, peer.project.cluster),
-                        WorkflowText::tr("Exactly one site must be a running primary. Check both with howdahctl "
-                                         "status. A new standby site needs hosts without a cluster.")));
+                        advise(WorkflowText::tr("Exactly one site must be a running primary. Check both with %1. A new "
+                                                "standby site needs hosts without a cluster."),
+                               {taskCommand(TaskId::Status)})));
 }
 
 /// Two settings would otherwise follow from each site's own hosts.
@@ -148,12 +150,12 @@ Result<LinkedSites> linkSites(SiteFiles own, SiteFiles peer, const ClusterFacts 
     const bool isFirstLink = !hasPeerSite(primary.project);
     // It would discard its own data to follow the primary site.
     if (isFirstLink && (*ownIsPrimary ? peerView : ownView).site.role != SiteRole::Unknown)
-        return fail(refusal(
-            "site-role",
-            WorkflowText::tr("%1 has data, but the project of %2 does not name it as its other site")
-                .arg(standby.project.cluster, primary.project.cluster),
-            WorkflowText::tr("Update that project with howdahctl pull, or rebuild a former site with "
-                             "howdahctl site PROJECT rejoin. A new standby site needs hosts without a cluster.")));
+        return fail(refusal("site-role",
+                            WorkflowText::tr("%1 has data, but the project of %2 does not name it as its other site")
+                                .arg(standby.project.cluster, primary.project.cluster),
+                            advise(WorkflowText::tr("Update that project with %1, or rebuild a former site with %2. A "
+                                                    "new standby site needs hosts without a cluster."),
+                                   {taskCommand(TaskId::Pull), taskCommand(TaskId::SiteRejoin)})));
     Result<> done = isFirstLink ? prepareFirstLink(primary.project, standby.project, *ownIsPrimary ? ownView : peerView)
                                 : Result<>();
     if (done && own.project.security.tls

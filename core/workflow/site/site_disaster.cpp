@@ -1,4 +1,5 @@
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/pooler.h"
 #include "core/workflow/site/site_workflows.h"
@@ -58,9 +59,9 @@ Plan SitePromoteWorkflow::plan(const Snapshot &snapshot) const
                 {refusal("site-both-primary",
                          WorkflowText::tr("the primary site %1 is running, so both sites would accept writes")
                              .arg(snapshot.project.peerSite.cluster),
-                         WorkflowText::tr(
-                             "Use howdahctl site PROJECT switch, which loses nothing. If that is impossible, power "
-                             "off the primary site, or block its traffic, and try again."))}};
+                         advise(WorkflowText::tr("Use %1, which loses nothing. If that is impossible, power off the "
+                                                 "primary site, or block its traffic, and try again."),
+                                {taskCommand(TaskId::SiteSwitch)}))}};
     addPromotion(plan, site, true).changes.front().losses = {lossOfPromotion(site)};
     addPoolerRestarts(plan, site);
     return plan;
@@ -108,12 +109,12 @@ Plan SiteReleaseWorkflow::plan(const Snapshot &snapshot) const
         return {{}, {*refused}};
     const SiteView site(project, snapshot.facts);
     if (site.site.role != SiteRole::Primary)
-        return {
-            {},
-            {refusal("site-role",
-                     WorkflowText::tr("%1 is not a primary site that waits for confirmation").arg(project.cluster),
-                     WorkflowText::tr("Check it with howdahctl status. A standby site or a fenced site accepts writes "
-                                      "only after howdahctl site PROJECT promote."))}};
+        return {{},
+                {refusal("site-role",
+                         WorkflowText::tr("%1 is not a primary site that waits for confirmation").arg(project.cluster),
+                         advise(WorkflowText::tr(
+                                    "Check it with %1. A standby site or a fenced site accepts writes only after %2."),
+                                {taskCommand(TaskId::Status), taskCommand(TaskId::SitePromote)}))}};
     Plan plan;
     if (site.hasLeader())
         return plan;

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/site/peer_site.h"
@@ -29,17 +30,17 @@ std::optional<Error> refusalToRejoin(const SiteView &own, const SiteView &primar
                                       ? own.site.generation < primary.site.generation
                                       : primary.site.isAlone || std::ranges::none_of(own.facts, hasDataOfPrimary));
     if (primary.site.role == SiteRole::Standby || (primary.site.role == SiteRole::Primary && !isSuperseded))
-        return refusal(
-            "site-role",
-            WorkflowText::tr("%1 cannot become the standby of %2, which is not the current primary site")
-                .arg(own.project.cluster, primary.project.cluster),
-            WorkflowText::tr("Check both with howdahctl status, and rebuild the site that is not the primary."));
+        return refusal("site-role",
+                       WorkflowText::tr("%1 cannot become the standby of %2, which is not the current primary site")
+                           .arg(own.project.cluster, primary.project.cluster),
+                       advise(WorkflowText::tr("Check both with %1, and rebuild the site that is not the primary."),
+                              {taskCommand(TaskId::Status)}));
     if (!primary.hasLeader())
         return primary.noLeader();
     const bool hasKeys = std::ranges::any_of(own.facts, [](const HostFacts &host) { return !host.control.isEmpty(); });
     if (hasKeys && own.status.etcd.spare() < 0)
         return refusal("etcd-quorum", WorkflowText::tr("etcd of %1 has no quorum").arg(own.project.cluster),
-                       WorkflowText::tr("Start it with howdahctl recover."));
+                       advise(WorkflowText::tr("Start it with %1."), {taskCommand(TaskId::Recover)}));
     return std::nullopt;
 }
 
@@ -126,8 +127,9 @@ OperationForecast SiteRejoinWorkflow::forecast(const Snapshot &snapshot, const P
     seen.downtime = WorkflowText::tr("%1 serves no reads until all data is copied; %2 is not interrupted")
                         .arg(cluster, peer_.cluster);
     if (!overwrites_)
-        seen.effects << WorkflowText::tr("Every member keeps its present data. Open it with howdahctl copies to find "
-                                         "transactions that the primary site lacks.");
+        seen.effects << advise(WorkflowText::tr("Every member keeps its present data. Open it with %1 to find "
+                                                "transactions that the primary site lacks."),
+                               {taskCommand(TaskId::Copies)});
     seen.effects << WorkflowText::tr(
                         "The site gets a new path in each of its repositories. Its old backups stay in %1, "
                         "and no longer expire.")

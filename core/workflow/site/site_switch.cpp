@@ -1,4 +1,5 @@
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/migration_status.h"
 #include "core/plan/site/site_recipe.h"
@@ -36,27 +37,25 @@ std::optional<Error> refusalOfSiteStates(const SiteView &from, const SiteView &t
                 "site-unreachable",
                 WorkflowText::tr("the switch can be neither completed nor canceled, because %1 is not responding")
                     .arg(site->project.cluster),
-                WorkflowText::tr("If that site is lost, run howdahctl resume and then howdahctl site PROJECT "
-                                 "promote, both with the project of %1.")
-                    .arg(other.project.cluster));
+                advise(WorkflowText::tr("If that site is lost, run %2 and then %3, both with the project of %1."),
+                       {other.project.cluster, taskCommand(TaskId::Resume), taskCommand(TaskId::SitePromote)}));
         if (site->site.role == SiteRole::Unknown)
-            return refusal(
-                "site-unreachable",
-                WorkflowText::tr("a planned switch needs both sites, but %1 is not responding")
-                    .arg(site->project.cluster),
-                WorkflowText::tr(
-                    "If the primary site is lost, promote the standby site with howdahctl site PROJECT promote."));
+            return refusal("site-unreachable",
+                           WorkflowText::tr("a planned switch needs both sites, but %1 is not responding")
+                               .arg(site->project.cluster),
+                           advise(WorkflowText::tr("If the primary site is lost, promote the standby site with %1."),
+                                  {taskCommand(TaskId::SitePromote)}));
         if (site->site.isAlone || !site->site.detached.isEmpty())
             return refusal(
                 "site-diverged",
                 WorkflowText::tr("the data of %1 and %2 has diverged").arg(from.project.cluster, to.project.cluster),
-                WorkflowText::tr("Rebuild the standby site with howdahctl site PROJECT rejoin."));
+                advise(WorkflowText::tr("Rebuild the standby site with %1."), {taskCommand(TaskId::SiteRejoin)}));
     }
     if (from.site.role == to.site.role && from.site.switchLeader.isEmpty() && to.site.switchLeader.isEmpty())
         return refusal("site-role",
                        WorkflowText::tr("could not tell whether %1 or %2 is the primary site")
                            .arg(from.project.cluster, to.project.cluster),
-                       WorkflowText::tr("Check both with howdahctl status."));
+                       advise(WorkflowText::tr("Check both with %1."), {taskCommand(TaskId::Status)}));
     return std::nullopt;
 }
 
@@ -69,19 +68,20 @@ std::optional<Error> refusalToBeginSwitch(const SiteView &from, const SiteView &
         return refusal("cluster-paused",
                        WorkflowText::tr("automatic failover is paused at %1")
                            .arg(from.status.paused ? from.project.cluster : to.project.cluster),
-                       WorkflowText::tr("Resume it with howdahctl resume."));
+                       advise(WorkflowText::tr("Resume it with %1."), {taskCommand(TaskId::Resume)}));
     if (from.site.ownDigest != to.site.peerDigest || from.site.peerDigest != to.site.ownDigest)
         return refusal("site-outdated",
                        WorkflowText::tr("%1 and %2 were deployed with different hosts, users or passwords")
                            .arg(from.project.cluster, to.project.cluster),
-                       WorkflowText::tr("Update both with howdahctl deploy PROJECT --peer FILE."));
+                       advise(WorkflowText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)}));
     const QJsonObject follower = to.facts.value(to.status.leader).patroni.value_or(QJsonObject());
     if (follower[u"replication_state"].toString() != u"streaming"
         || to.site.lagSeconds.value_or(0) > mostSwitchLagSeconds)
-        return refusal("site-behind",
-                       WorkflowText::tr("%1 is not streaming from %2, or lags by more than %3")
-                           .arg(to.project.cluster, from.project.cluster, spanText(mostSwitchLagSeconds)),
-                       WorkflowText::tr("Wait until it has caught up; howdahctl status shows its lag."));
+        return refusal(
+            "site-behind",
+            WorkflowText::tr("%1 is not streaming from %2, or lags by more than %3")
+                .arg(to.project.cluster, from.project.cluster, spanText(mostSwitchLagSeconds)),
+            advise(WorkflowText::tr("Wait until it has caught up; %1 shows its lag."), {taskCommand(TaskId::Status)}));
     return refusalDuringMigration(from.facts);
 }
 
@@ -221,11 +221,12 @@ Outcome SiteSwitchWorkflow::verify(const Prepared &prepared, const RunReport &re
                                    const std::stop_token &stop)
 {
     if (std::optional<Error> failure = failureOf(report)) {
-        failure->hint = (failure->hint + u' '
-                         + (report.undo == RunReport::Undo::Done
-                                ? WorkflowText::tr("The switch was canceled, and the primary site is unchanged.")
-                                : WorkflowText::tr("Run howdahctl site PROJECT switch again to complete the switch.")))
-                            .trimmed();
+        failure->hint =
+            joinAdvice({failure->hint,
+                        report.undo == RunReport::Undo::Done
+                            ? Advice(WorkflowText::tr("The switch was canceled, and the primary site is unchanged."))
+                            : advise(WorkflowText::tr("Run %1 again to complete the switch."),
+                                     {taskCommand(TaskId::SiteSwitch)})});
         return {failure};
     }
     const auto [from, to] = sitesOf({prepared.project, {}, session.poll(stop), {}, {}});
@@ -235,9 +236,9 @@ Outcome SiteSwitchWorkflow::verify(const Prepared &prepared, const RunReport &re
     std::ranges::transform(report.warnings, std::back_inserter(open),
                            [](const Error &error) { return describe(error); });
     if (to.site.role != SiteRole::Primary || from.site.role != SiteRole::Standby || !open.isEmpty())
-        outcome.error = {ErrorKind::NotConverged,
-                         WorkflowText::tr("%1 has been promoted, but not every member follows it").arg(to_),
-                         WorkflowText::tr("Check both with howdahctl status."), open.join(u'\n')};
+        outcome.error = {
+            ErrorKind::NotConverged, WorkflowText::tr("%1 has been promoted, but not every member follows it").arg(to_),
+            advise(WorkflowText::tr("Check both with %1."), {taskCommand(TaskId::Status)}), open.join(u'\n')};
     return outcome;
 }
 

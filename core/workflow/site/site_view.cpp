@@ -1,5 +1,6 @@
 #include "core/workflow/site/site_view.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/site/peer_site.h"
 #include "core/workflow/workflow_text.h"
@@ -32,17 +33,12 @@ QStringList SiteView::reachableMembers() const
 Error SiteView::noLeader() const
 {
     return refusal("no-leader", WorkflowText::tr("site %1 has no leader that Howdah can reach").arg(project.cluster),
-                   WorkflowText::tr("Find the cause with howdahctl status, or start the site with howdahctl recover."));
+                   advise(WorkflowText::tr("Find the cause with %1, or start the site with %2."),
+                          {taskCommand(TaskId::Status), taskCommand(TaskId::Recover)}));
 }
 
 std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapshot &snapshot)
 {
-    // Anything else, including a workflow that is added later, is refused.
-    static const QStringList allowed =
-        QStringLiteral("deploy update remove decommission recover copies switchover failover restart reload reinit "
-                       "pause resume config cancel-switchover cancel-restart start stop site-switch site-promote "
-                       "site-release site-rejoin site-withdraw")
-            .split(u' ');
     const Project &project = snapshot.project;
     const SiteFacts site = siteFactsOf(project, snapshot.facts);
     // They would not stop the standby site.
@@ -50,8 +46,8 @@ std::optional<Error> refusalAtStandbySite(const WorkflowInfo &info, const Snapsh
         return refusal(
             "site-outdated",
             WorkflowText::tr("cluster %1 has another site, but its project has no peer_site").arg(project.cluster),
-            WorkflowText::tr("Get the current project with howdahctl pull."));
-    if (!hasPeerSite(project) || allowed.contains(info.name) || site.role != SiteRole::Standby)
+            advise(WorkflowText::tr("Get the current project with %1."), {taskCommand(TaskId::Pull)}));
+    if (!hasPeerSite(project) || taskRow(info.name).runsAtStandbySite || site.role != SiteRole::Standby)
         return std::nullopt;
     return refusal(
         "site-is-standby",
@@ -68,9 +64,9 @@ QStringList standbySiteIsStopped(const Project &project)
 {
     if (!hasPeerSite(project))
         return {};
-    return {WorkflowText::tr("The standby site %1 stops following, and keeps its data. There is no standby until you "
-                             "rebuild it with howdahctl site PROJECT rejoin, which copies all data.")
-                .arg(project.peerSite.cluster)};
+    return {advise(WorkflowText::tr("The standby site %1 stops following, and keeps its data. There is no standby "
+                                    "until you rebuild it with %2, which copies all data."),
+                   {project.peerSite.cluster, taskCommand(TaskId::SiteRejoin)})};
 }
 
 } // namespace howdah

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/cluster/operation/stop_member.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/workflow/site/site_workflows.h"
@@ -28,7 +29,7 @@ std::optional<Error> refusalToWithdraw(const SiteView &site)
                        WorkflowText::tr("%1 has no promotion that can be withdrawn: it was not promoted without %2, "
                                         "or that site has been fenced")
                            .arg(project.cluster, project.peerSite.cluster),
-                       WorkflowText::tr("Check both sites with howdahctl status."));
+                       advise(WorkflowText::tr("Check both sites with %1."), {taskCommand(TaskId::Status)}));
     return std::nullopt;
 }
 
@@ -78,9 +79,8 @@ OperationForecast SiteWithdrawWorkflow::forecast(const Snapshot &snapshot, const
         return seen;
     }
     seen.downtime = WorkflowText::tr("%1 serves no clients until it is rebuilt").arg(own);
-    seen.effects << WorkflowText::tr("%1 is not fenced when the link returns. Then rebuild this site with howdahctl "
-                                     "site PROJECT rejoin.")
-                        .arg(peer);
+    seen.effects << advise(WorkflowText::tr("%1 is not fenced when the link returns. Then rebuild this site with %2."),
+                           {peer, taskCommand(TaskId::SiteRejoin)});
     seen.warn(WorkflowText::tr("Keep the link down until this has finished. If %1 is already fenced, it stays fenced, "
                                "and no site accepts writes until you promote one.")
                   .arg(peer));

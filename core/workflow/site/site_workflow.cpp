@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/site/peer_site.h"
@@ -68,7 +69,7 @@ std::optional<Error> SiteWorkflow::refusalWithoutPeer(const Project &project)
     if (hasPeerSite(project))
         return std::nullopt;
     return refusal("site-role", WorkflowText::tr("cluster %1 has no other site").arg(project.cluster),
-                   WorkflowText::tr("Add a standby site with howdahctl site PROJECT add."));
+                   advise(WorkflowText::tr("Add a standby site with %1."), {taskCommand(TaskId::SiteAdd)}));
 }
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/workflow/update/update_refusals.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
@@ -16,9 +17,9 @@ namespace {
 void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr || !context.initialized || nobodyLeads(context)) {
-        plan.refuse(
-            refusal("no-leader", PlanText::tr("cluster %1 has no leader").arg(context.project.cluster),
-                    PlanText::tr("find the cause with howdahctl status; a rolling update requires a healthy cluster")));
+        plan.refuse(refusal("no-leader", PlanText::tr("cluster %1 has no leader").arg(context.project.cluster),
+                            advise(PlanText::tr("find the cause with %1; a rolling update requires a healthy cluster"),
+                                   {taskCommand(TaskId::Status)})));
         return;
     }
     const HostFacts &leader = context.factsOf(*context.leader);
@@ -27,7 +28,7 @@ void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
             refusal("cluster-paused",
                     PlanText::tr("cannot start the rolling update: %1 is paused, so automatic failover is disabled")
                         .arg(context.project.cluster),
-                    PlanText::tr("run howdahctl resume, then update")));
+                    advise(PlanText::tr("run %1, then update"), {taskCommand(TaskId::Resume)})));
     for (const Host &host : context.project.hosts) {
         if (const HostUpdate update(context, host, false); update.isAway() && !update.wasCut())
             plan.refuse(refusal(
@@ -35,7 +36,8 @@ void refuseUnreadyCluster(const PlanContext &context, PlanBuilder &plan)
                 PlanText::tr(
                     "cannot start the rolling update: %1 is unhealthy, and the update would take another host offline")
                     .arg(host.name),
-                PlanText::tr("check howdahctl status, and update when the host is healthy again")));
+                advise(PlanText::tr("check %1, and update when the host is healthy again"),
+                       {taskCommand(TaskId::Status)})));
     }
 }
 

@@ -1,6 +1,7 @@
 #include "core/workflow/update/update_workflow.h"
 
 #include "core/base/pause.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/plan/context.h"
 #include "core/workflow/update/update.h"
@@ -71,11 +72,12 @@ SurveyOptions UpdateWorkflow::surveyOptions() const
 Result<Survey> UpdateWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
     if (!session.project().packages.folder.isEmpty())
-        return fail(refusal(
-            "unsupported-request",
-            WorkflowText::tr(
-                "An update requires package repositories, but this project installs packages from a folder"),
-            WorkflowText::tr("Install the newer packages on the hosts, then run howdahctl restart --role any.")));
+        return fail(
+            refusal("unsupported-request",
+                    WorkflowText::tr(
+                        "An update requires package repositories, but this project installs packages from a folder"),
+                    advise(WorkflowText::tr("Install the newer packages on the hosts, then run %1."),
+                           {taskCommand(TaskId::RollingRestart)})));
     if (const Result<> refreshed = refreshPackageLists(session, stop); !refreshed)
         return fail(refreshed.error());
     const auto began = std::chrono::steady_clock::now();

@@ -1,5 +1,6 @@
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/recipes.h"
@@ -139,11 +140,10 @@ Outcome UpgradeCheckWorkflow::verify(const Prepared &prepared, const RunReport &
     if (std::optional<Error> failure = state ? failureOf(report) : state.error()) {
         if (failure->kind == ErrorKind::RemoteExit && hasFailedInstallation(report)) {
             failure->kind = ErrorKind::Blocked;
-            failure->hint =
-                (failure->hint + QLatin1Char(' ')
-                 + WorkflowText::tr("The package source must offer PostgreSQL %1 and every extension in use for it.")
-                       .arg(to_))
-                    .trimmed();
+            failure->hint = joinAdvice(
+                {failure->hint,
+                 WorkflowText::tr("The package source must offer PostgreSQL %1 and every extension in use for it.")
+                     .arg(to_)});
         }
         return {failure};
     }

@@ -1,6 +1,7 @@
 #include "core/workflow/upgrade/upgrade_cluster.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -93,12 +94,13 @@ std::optional<Error> refusedHealth(const Snapshot &snapshot, const ClusterStatus
 {
     if (status.paused)
         return refusal("cluster-paused", WorkflowText::tr("cannot upgrade: cluster %1 is paused").arg(status.cluster),
-                       WorkflowText::tr("Run howdahctl resume, then upgrade."));
+                       advise(WorkflowText::tr("Run %1, then upgrade."), {taskCommand(TaskId::Resume)}));
     if (!status.isHealthy())
         return refusal("cluster-unhealthy",
                        WorkflowText::tr("cannot upgrade: cluster %1 is not healthy: %2")
                            .arg(status.cluster, unhealthyText(status)),
-                       WorkflowText::tr("Find the cause with howdahctl status. Every member must be running."));
+                       advise(WorkflowText::tr("Find the cause with %1. Every member must be running."),
+                              {taskCommand(TaskId::Status)}));
     if (const std::optional<Error> backlog = refusalOfBacklog(status.cluster, snapshot.facts.values()))
         return backlog;
     // The shutdown waits only briefly for the archiver, and the new version cannot archive the old one's WAL.
@@ -249,9 +251,9 @@ Result<Rollback> rollbackToKeptCopies(const Snapshot &snapshot, const QString &s
         return fail(refusal(
             "nothing-to-do",
             WorkflowText::tr("the last upgrade of cluster %1 has been rolled back already").arg(project.cluster),
-            WorkflowText::tr("To go back further, to PostgreSQL %1, first remove the copies from before that "
-                             "rollback (howdahctl copies).")
-                .arg(state.to)));
+            advise(WorkflowText::tr(
+                       "To go back further, to PostgreSQL %1, first remove the copies from before that rollback (%2)."),
+                   {QString::number(state.to), taskCommand(TaskId::Copies)})));
     return rollback;
 }
 
@@ -361,13 +363,15 @@ Result<Rollback> newRollback(const Snapshot &snapshot, const std::optional<Upgra
                                     ? rollbackOfUnfinished(snapshot, *unfinished, stamp)
                                     : rollbackToKeptCopies(snapshot, stamp);
     if (rollback && rollback->state.leader.isEmpty())
-        return fail(
-            refusal("rollback-unavailable",
-                    WorkflowText::tr("cannot roll back cluster %1: no member that can become the leader has intact "
-                                     "data from before an upgrade")
-                        .arg(snapshot.project.cluster),
-                    WorkflowText::tr("List the kept data with howdahctl copies. If it was removed, restore a backup "
-                                     "from before the upgrade with howdahctl restore --only-copy.")));
+        return fail(refusal(
+            "rollback-unavailable",
+            WorkflowText::tr("cannot roll back cluster %1: no member that can become the leader has intact "
+                             "data from before an upgrade")
+                .arg(snapshot.project.cluster),
+            advise(
+                WorkflowText::tr(
+                    "List the kept data with %1. If it was removed, restore a backup from before the upgrade with %2."),
+                {taskCommand(TaskId::Copies), taskCommand(TaskId::Restore, "--only-copy")})));
     if (rollback)
         rollback->state.phase = UpgradeState::Phase::Committed;
     return rollback;

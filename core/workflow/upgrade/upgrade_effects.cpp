@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/record/cluster_record.h"
@@ -105,10 +106,10 @@ void addRollbackEffects(OperationForecast &seen, const Snapshot &snapshot, const
     QStringList &lines = seen.effects;
     lines << WorkflowText::tr("PostgreSQL is stopped on all members, and %1 becomes the leader with the data as of %2.")
                  .arg(state.leader, momentText(rollback.stopped))
-          << WorkflowText::tr(
-                 "The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with "
-                 "howdahctl copies.")
-                 .arg(state.from);
+          << advise(
+                 WorkflowText::tr(
+                     "The PostgreSQL %1 data is kept on every member. To copy later changes from it, open it with %2."),
+                 {QString::number(state.from), taskCommand(TaskId::Copies)});
     if (!state.rebuilt.isEmpty())
         lines << WorkflowText::tr("These members have no data from before the upgrade, and are reinitialized: %1.")
                      .arg(listOfMembers(state.rebuilt));

@@ -1,4 +1,5 @@
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/workflow/upgrade/upgrade_report.h"
 #include "core/workflow/workflow_text.h"
 
@@ -16,6 +17,7 @@ struct FindingWords {
     bool isBlocker;
     const char *what;
     const char *hint;
+    TaskCall task{}; ///< %1 in the hint
 };
 
 constexpr FindingWords findingWords[] = {
@@ -43,17 +45,21 @@ constexpr FindingWords findingWords[] = {
                        "the preloaded library {object} is not installed for PostgreSQL {to} on {hosts}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "Install it for PostgreSQL {to} on every member, or remove it from the preload settings.")},
-    {"timescaledb", true,
+    {"timescaledb",
+     true,
      QT_TRANSLATE_NOOP(
          "howdah::Workflow",
          "database {database} uses TimescaleDB {object}, but PostgreSQL {to} on {hosts} does not have that version"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "TimescaleDB must have the same version before and after the upgrade. Run "
-                                           "howdahctl update, or install TimescaleDB {object} for PostgreSQL {to}.")},
-    {"parameter", true,
+                                           "%1, or install TimescaleDB {object} for PostgreSQL {to}."),
+     {TaskId::Update}},
+    {"parameter",
+     true,
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "parameter {object} in {detail} on {hosts} does not exist in PostgreSQL {to}"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove it from postgres.parameters and from Patroni's configuration "
-                                           "(howdahctl config), or from that file if it was set there.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove it from postgres.parameters and from Patroni's configuration (%1), "
+                                           "or from that file if it was set there."),
+     {TaskId::Config}},
     {"configuration", true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "PostgreSQL {to} rejects the configuration on {hosts}: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "Change that setting to a value that both versions accept.")},
@@ -70,9 +76,11 @@ constexpr FindingWords findingWords[] = {
                        "database {database} sorts text with ICU, which changes from version {object} to {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "After the upgrade, run REINDEX DATABASE there. Until then, index scans can miss rows.")},
-    {"space", true,
+    {"space",
+     true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} has {available} free, but the upgrade needs {needed}"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove old data directories (howdahctl copies), or enlarge the disk.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Remove old data directories (%1), or enlarge the disk."),
+     {TaskId::Copies}},
     {"rsync", true, QT_TRANSLATE_NOOP("howdah::Workflow", "rsync cannot send files on {hosts}: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "Install rsync there. With SELinux, look for denials with ausearch -c rsync.")},
@@ -80,14 +88,16 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP("howdah::Workflow", "physical replication slot {object} is not carried over"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "After the upgrade, create the slot again and give its consumer a new base backup.")},
-    {"lost-slot", false,
+    {"lost-slot",
+     false,
      QT_TRANSLATE_NOOP(
          "howdah::Workflow",
          "logical replication slot {object} of database {database} is not carried over from PostgreSQL {from}"),
-     QT_TRANSLATE_NOOP("howdah::Workflow",
-                       "Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot "
-                       "again (howdahctl release-slots, if it is in postgres.slots) before starting the writers. "
-                       "Otherwise, resynchronize the consumer.")},
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Stop the writers and let the consumer catch up before the upgrade. Afterwards, create the slot again (%1, if "
+         "it is in postgres.slots) before starting the writers. Otherwise, resynchronize the consumer."),
+     {TaskId::ReleaseSlots}},
     {"idle-slot", true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "logical replication slot {object} of database {database} has no consumer, "
                                            "and pg_upgrade refuses a slot with unread changes"),
@@ -98,16 +108,22 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "After the upgrade, drop it, truncate its tables, and create it again. Without the truncation, "
                        "the new subscription duplicates rows or stops.")},
-    {"pgbackrest", true,
+    {"pgbackrest",
+     true,
      QT_TRANSLATE_NOOP("howdah::Workflow", "{object} on {hosts} does not support PostgreSQL {to}: {detail}"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Update pgBackRest first (howdahctl update). If the distribution has no "
-                                           "newer version, set packages.source to pgdg.")},
-    {"patroni", true,
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Update pgBackRest first (%1). If the distribution has no newer version, set packages.source to pgdg."),
+     {TaskId::Update}},
+    {"patroni",
+     true,
      QT_TRANSLATE_NOOP(
          "howdah::Workflow",
          "Patroni {object} on {hosts} does not support PostgreSQL {to}, which requires Patroni {detail} or later"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Update Patroni first (howdahctl update). If the distribution has no newer "
-                                           "version, set packages.source to pgdg.")},
+     QT_TRANSLATE_NOOP(
+         "howdah::Workflow",
+         "Update Patroni first (%1). If the distribution has no newer version, set packages.source to pgdg."),
+     {TaskId::Update}},
     {"patroni-unknown", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "Howdah does not know whether Patroni {object} supports PostgreSQL {to}"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "Look it up in Patroni's release notes.")},
@@ -268,10 +284,12 @@ constexpr FindingWords findingWords[] = {
                                            "time zone {detail}, but PostgreSQL {from} uses another offset for it"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "If applications send timestamps with {object}, change them to send a "
                                            "numeric offset or the full name of the time zone.")},
-    {"extension-update", false,
+    {"extension-update",
+     false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "updating the extensions failed in the rehearsal: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
-                       "Remove the cause. If that is possible only after the upgrade, run howdahctl update then.")},
+                       "Remove the cause. If that is possible only after the upgrade, run %1 then."),
+     {TaskId::Update}},
     {"statistics", false,
      QT_TRANSLATE_NOOP("howdah::Workflow", "could not analyze these tables in the rehearsal: {detail}"),
      QT_TRANSLATE_NOOP("howdah::Workflow",
@@ -283,17 +301,24 @@ constexpr FindingWords findingWords[] = {
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "the cluster has no backups; the kept data on the members will be the only way back"),
      QT_TRANSLATE_NOOP("howdah::Workflow", "Configure a backup repository first, or take a backup by other means.")},
-    {"repository", true,
+    {"repository",
+     true,
      QT_TRANSLATE_NOOP("howdah::Workflow",
                        "could not read repository {object}, whose stanza must be upgraded: {detail}"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Test access to the repository with howdahctl check.")},
-    {"archiving", true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Test access to the repository with %1."),
+     {TaskId::Check}},
+    {"archiving",
+     true,
      QT_TRANSLATE_NOOP(
          "howdah::Workflow",
          "archiving fails at WAL file {object}, so the repository would lack the last changes before the upgrade"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Find the cause with howdahctl status.")},
-    {"old-backup", true, QT_TRANSLATE_NOOP("howdah::Workflow", "the cluster has no backup from the last 26 hours"),
-     QT_TRANSLATE_NOOP("howdah::Workflow", "Take one with howdahctl backup.")},
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Find the cause with %1."),
+     {TaskId::Status}},
+    {"old-backup",
+     true,
+     QT_TRANSLATE_NOOP("howdah::Workflow", "the cluster has no backup from the last 26 hours"),
+     QT_TRANSLATE_NOOP("howdah::Workflow", "Take one with %1."),
+     {TaskId::Backup}},
 };
 
 constexpr FindingWords unreadableReport{
@@ -341,8 +366,10 @@ Error UpgradeFinding::text(int from, int to) const
                                         {QStringLiteral("available"), bytesText(parts.value(0).toLongLong())},
                                         {QStringLiteral("needed"), bytesText(parts.value(1).toLongLong())}};
     const FindingWords &words = wordsFor(code);
-    return refusal("upgrade-blocked", withFields(WorkflowText::tr(words.what), fields),
-                   withFields(WorkflowText::tr(words.hint), fields));
+    // The fields come last, because a name in them may contain "%1".
+    Advice hint = advise(WorkflowText::tr(words.hint), {words.task.command()});
+    static_cast<QString &>(hint) = withFields(hint, fields);
+    return refusal("upgrade-blocked", withFields(WorkflowText::tr(words.what), fields), hint);
 }
 
 } // namespace howdah

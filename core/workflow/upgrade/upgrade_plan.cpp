@@ -1,5 +1,6 @@
 #include "core/workflow/upgrade/upgrade_plan.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/context.h"
@@ -87,7 +88,8 @@ public:
         if (isServing && !hasLeader)
             return {{},
                     {refusal("no-leader", WorkflowText::tr("cluster %1 has no leader").arg(project_.cluster),
-                             WorkflowText::tr("Run howdahctl recover, and then %1 again.").arg(state_.command()))}};
+                             advise(WorkflowText::tr("Run %2, and then %1 again."),
+                                    {state_.command(), taskCommand(TaskId::Recover)}))}};
         if (!isServing && !members_.contains(state_.leader))
             return {{}, {missingLeader()}};
         if (state_.phase < UpgradePhase::Committed) {
@@ -114,10 +116,10 @@ private:
             WorkflowText::tr("cannot continue without %1, which is unreachable and was to become the leader")
                 .arg(state_.leader),
             state_.isRollback
-                ? WorkflowText::tr("Bring the host back, and run %1 again.").arg(state_.command())
-                : WorkflowText::tr(
-                      "Bring the host back, or return to PostgreSQL %1 on the other members with --rollback.")
-                      .arg(state_.from));
+                ? advise(WorkflowText::tr("Bring the host back, and run %1 again."), {state_.command()})
+                : Advice(WorkflowText::tr(
+                             "Bring the host back, or return to PostgreSQL %1 on the other members with --rollback.")
+                             .arg(state_.from)));
     }
 
     Step &add(const QString &host, const char *name, const QString &title, std::vector<Command> commands)

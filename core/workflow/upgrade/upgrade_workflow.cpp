@@ -1,11 +1,13 @@
 #include "core/workflow/upgrade/upgrade_workflow.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/migration_status.h"
 #include "core/workflow/deploy/record_deployment.h"
+#include "core/workflow/outcome_details.h"
 #include "core/workflow/site/site_view.h"
 #include "core/workflow/upgrade/upgrade_effects.h"
 #include "core/workflow/upgrade/upgrade_plan.h"
@@ -24,7 +26,7 @@ struct UpgradeWorkflow::Course {
 
 namespace {
 
-QString clusterStateAfter(const RunReport &report, const UpgradeState &state, bool isCommitted)
+Advice clusterStateAfter(const RunReport &report, const UpgradeState &state, bool isCommitted)
 {
     const QString from = QString::number(state.from);
     const QString to = QString::number(state.to);
@@ -33,24 +35,26 @@ QString clusterStateAfter(const RunReport &report, const UpgradeState &state, bo
         && (state.phase == UpgradeState::Phase::Serving || report.finishedSteps.contains(leaderStartStepId(state)));
     if (isServing && report.startedSteps.value(report.startedSteps.size() - 1).endsWith(QLatin1String("/stanza"))
         && report.failed > 0)
-        return WorkflowText::tr("The cluster runs PostgreSQL %1, but cannot archive WAL until you run %2 again.")
-            .arg(to, state.command());
+        return advise(
+            WorkflowText::tr("The cluster runs PostgreSQL %1, but cannot archive WAL until you run %2 again."),
+            {to, state.command()});
     if (isServing)
-        return WorkflowText::tr("The cluster runs PostgreSQL %1. To run the remaining steps, run %2 again.")
-            .arg(to, state.command());
+        return advise(WorkflowText::tr("The cluster runs PostgreSQL %1. To run the remaining steps, run %2 again."),
+                      {to, state.command()});
     if (state.isRollback && !report.startedSteps.contains(commitStepId(state)))
         return WorkflowText::tr("Nothing was changed.");
     if (state.isRollback)
-        return WorkflowText::tr("The cluster may be paused or down. Run %1 again.").arg(state.command());
+        return advise(WorkflowText::tr("The cluster may be paused or down. Run %1 again."), {state.command()});
     if (isCommitted)
-        return WorkflowText::tr(
-                   "The cluster may be down. To continue, run %1 again; to return to PostgreSQL %2, use --rollback.")
-            .arg(state.command(), from);
+        return advise(
+            WorkflowText::tr(
+                "The cluster may be down. To continue, run %1 again; to return to PostgreSQL %2, use --rollback."),
+            {state.command(), from});
     if (report.undo == RunReport::Undo::Done || report.failed == 0)
         return WorkflowText::tr("The cluster still runs PostgreSQL %1, with all its data.").arg(from);
-    return WorkflowText::tr("The cluster may be paused or down. Run %1 again; if %2 stays unreachable, run howdahctl "
-                            "recover and howdahctl resume.")
-        .arg(state.command(), state.leader);
+    return advise(
+        WorkflowText::tr("The cluster may be paused or down. Run %1 again; if %2 stays unreachable, run %3 and %4."),
+        {state.command(), state.leader, taskCommand(TaskId::Recover), taskCommand(TaskId::Resume)});
 }
 
 } // namespace
@@ -211,7 +215,7 @@ Outcome UpgradeWorkflow::verify(const Prepared &prepared, const RunReport &repor
     const QJsonValue downtime = upgradeOutput(report.outputs.value(leaderStartStepId(state)))[u"downtime_seconds"];
     downtime_ = downtime.isDouble() ? std::optional(downtime.toDouble()) : std::nullopt;
     if (std::optional<Error> failure = failureOf(report)) {
-        failure->hint = (failure->hint + QLatin1Char(' ') + clusterStateAfter(report, state, isCommitted)).trimmed();
+        failure->hint = joinAdvice({failure->hint, clusterStateAfter(report, state, isCommitted)});
         return {failure};
     }
     if (course->kind == Course::Kind::Nothing)
@@ -237,11 +241,12 @@ Outcome UpgradeWorkflow::conclude(const Prepared &prepared, const Course &course
         if (downtime_)
             outcome.details << WorkflowText::tr("The leader was down for %1.").arg(spanText(qRound64(*downtime_)));
         if (!keepsLogicalSlots(state))
-            outcome.details << withheldSlotsText(clusterStatus(prepared.project, prepared.facts).logical.declared);
+            addDetail(outcome, withheldSlotsText(clusterStatus(prepared.project, prepared.facts).logical.declared));
         for (const QString &location : keptLocations(prepared, state))
             outcome.details << WorkflowText::tr("kept: %1").arg(location);
-        outcome.details << WorkflowText::tr("To see the space that the kept data takes, or to remove it, use "
-                                            "howdahctl copies.");
+        addDetail(outcome,
+                  advise(WorkflowText::tr("To see the space that the kept data takes, or to remove it, use %1."),
+                         {taskCommand(TaskId::Copies)}));
         outcome.details << WorkflowText::tr(
             "A recovery kit from before this run has the other version; save a new one.");
     }
@@ -257,15 +262,14 @@ Outcome UpgradeWorkflow::conclude(const Prepared &prepared, const Course &course
                          WorkflowText::tr("See After the upgrade in the manual's page on major upgrades."),
                          failed.join(QLatin1Char('\n'))};
     else if (!prepared.failures.isEmpty())
-        outcome.error = {
-            ErrorKind::NotConverged,
-            WorkflowText::tr("%1, but these hosts are unreachable: %2")
-                .arg(outcome.summary, prepared.failures.keys().join(QStringLiteral(", "))),
-            hasReverted_
-                ? WorkflowText::tr("When they are back, run howdahctl recover.")
-                : WorkflowText::tr("When they are back, or have been removed (howdahctl remove), run %1 again.")
-                      .arg(state.command()),
-            {}};
+        outcome.error = {ErrorKind::NotConverged,
+                         WorkflowText::tr("%1, but these hosts are unreachable: %2")
+                             .arg(outcome.summary, prepared.failures.keys().join(QStringLiteral(", "))),
+                         hasReverted_
+                             ? advise(WorkflowText::tr("When they are back, run %1."), {taskCommand(TaskId::Recover)})
+                             : advise(WorkflowText::tr("When they are back, or have been removed (%2), run %1 again."),
+                                      {state.command(), taskCommand(TaskId::Remove)}),
+                         {}};
     else if (!hasReverted_)
         outcome.error = ConvergingWorkflow::verify(prepared, report, session, stop).error;
     return outcome;

@@ -1,5 +1,6 @@
 #include "core/workflow/users/repair_access_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/plan/recipes/users/users_recipe.h"
 #include "core/workflow/workflow_text.h"
@@ -22,7 +23,7 @@ Result<QStringList> RepairAccessWorkflow::readDifferences(const Snapshot &snapsh
     const AccessReport report = readAccessReport(snapshot.project, {snapshot.facts, session.transports(), {}}, stop);
     if (!report.logins)
         return fail(refusal("no-leader", WorkflowText::tr("could not read the privileges on the leader"),
-                            WorkflowText::tr("find the cause with howdahctl status")));
+                            advise(WorkflowText::tr("find the cause with %1"), {taskCommand(TaskId::Status)})));
     QStringList differences;
     for (const AccessFinding &finding : report.findings) {
         if (finding.subject == subject_ && finding.kind == u"unreadable")
@@ -49,7 +50,7 @@ Plan RepairAccessWorkflow::plan(const Snapshot &snapshot) const
         return {{},
                 {{ErrorKind::Usage,
                   WorkflowText::tr("no role or database named %1 needs a repair").arg(subject_),
-                  WorkflowText::tr("list the differences with howdahctl users PROJECT"),
+                  advise(WorkflowText::tr("list the differences with %1"), {taskCommand(TaskId::Users, "PROJECT")}),
                   {}}}};
     Plan plan;
     const QString title = WorkflowText::tr("Repair the access of %1").arg(subject_);

@@ -1,5 +1,6 @@
 // What a shell offers while a command line is typed, and the manual page: both are made of the definitions that the arguments are read by.
 
+#include "core/base/task_table.h"
 #include "tests/support/case_files.h"
 #include "tests/unit/howdahctl/run_howdahctl.h"
 
@@ -10,6 +11,8 @@
 #include <QProcess>
 #include <QRegularExpression>
 #include <QTemporaryDir>
+
+#include <set>
 
 namespace howdah::test::usage_test {
 namespace {
@@ -55,7 +58,7 @@ TEST(NewCommand, WritesTheChosenFailoverPreset)
 
 TEST_F(Usage, CommandsAndOptionsAreOffered)
 {
-    EXPECT_THAT(offered({"res"}), ElementsAre("restore", "restart", "resume"));
+    EXPECT_THAT(offered({"res"}), ElementsAre("resume", "restore", "restart"));
     EXPECT_THAT(offered({"check", "--off"}), ElementsAre("--offline"));
     EXPECT_THAT(offered({"check", project_, ""}), Contains("--offline")) << "nothing else can come";
     EXPECT_THAT(offered({""}), Not(Contains("--complete")));
@@ -104,8 +107,19 @@ TEST_F(Usage, TheCommandReferenceOfTheManualIsCurrent)
 TEST_F(Usage, HelpListsEachCommandInAGroup)
 {
     const std::string help = runHowdahctl(folder_.path(), {"--help"}).out.toStdString();
-    EXPECT_THAT(help, HasSubstr("\nBackup and recovery:\n  recover "));
+    EXPECT_THAT(help, HasSubstr("\nHigh availability:\n  switchover "));
+    EXPECT_LT(help.find("\nHigh availability:"), help.find("\nMaintenance:"));
     EXPECT_THAT(help, Not(HasSubstr("Subcommands:"))) << "the group of a command that was given none";
+}
+
+TEST_F(Usage, TheTaskTableHasExactlyTheCommandsOfTheProgram)
+{
+    std::set<std::string> inTable;
+    for (const TaskRow &row : taskTable()) {
+        if (*row.command != '\0')
+            inTable.insert(QString(row.command).section(' ', 0, 0).toStdString());
+    }
+    EXPECT_THAT(offered({""}), testing::UnorderedElementsAreArray(inTable));
 }
 
 TEST_F(Usage, EachCommandHasExamplesThatTheParserAccepts)

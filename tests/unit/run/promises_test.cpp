@@ -1,5 +1,6 @@
 // What a run's journal and its summary consist of: scripts read both.
 
+#include "core/base/task_table.h"
 #include "core/run/host_note.h"
 #include "core/run/journal/event_json.h"
 #include "core/run/journal/journal.h"
@@ -14,7 +15,8 @@ namespace howdah::test::promises_test {
 namespace {
 
 const Error bare{ErrorKind::Timeout, "too slow", {}, {}};
-const Error explained{ErrorKind::RemoteExit, "it ended with 1", "look at its log", "disk full"};
+const Error explained{ErrorKind::RemoteExit, "it ended with 1",
+                      advise("run %1", {taskCommand(TaskId::Logs, "PROJECT %1", "pg2")}), "disk full"};
 
 /// Every kind of event, with everything that it may have and without.
 std::vector<RunEvent> events()

@@ -148,7 +148,7 @@ void VaultCard::say(Case which)
         break;
     case Case::Failed:
         question_->setHeadline(sentence({}, vault_.error().what));
-        question_->setDetail(vault_.error().hint);
+        question_->setDetail(sentence({}, vault_.error().hint));
         go = tr("Try again");
         break;
     case Case::None: return;

@@ -87,7 +87,7 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     connect(record_, &QPushButton::clicked, this, [this] {
         workspace_.document.edit(tr("Record statements"), {},
                                  [](Project &project) { recordStatements(project.postgres); });
-        requestTask(*this, {QStringLiteral("plan"), {}});
+        requestTask(*this, {TaskId::Plan});
     });
     connect(cancel_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::CancelQuery); });
     connect(end_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::EndSession); });

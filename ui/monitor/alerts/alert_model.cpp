@@ -79,12 +79,12 @@ QVariant AlertModel::data(const QModelIndex &index, int role) const
     const Alert &alert = finding->alert;
     switch (role) {
     case StateRole: return index.column() == What ? QVariant::fromValue(finding->state) : QVariant();
-    case SubTextRole: return index.column() == What ? alert.cause : QVariant();
+    case SubTextRole: return index.column() == What ? withTaskNames(alert.cause) : QVariant();
     case HostRole: return alert.host;
     case wrapRole: return index.column() == Next || (index.column() == What && alert.cause.isEmpty());
     case Qt::ToolTipRole:
     case Qt::AccessibleDescriptionRole:
-        return QStringList{finding->text, alert.cause, sinceText(alert), withTaskNames(alert.next)}
+        return QStringList{finding->text, withTaskNames(alert.cause), sinceText(alert), withTaskNames(alert.next)}
             .filter(QRegularExpression(QStringLiteral(".")))
             .join(QLatin1Char('\n'));
     case Qt::DisplayRole: break;

@@ -54,7 +54,7 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
 QString wayOutText(const Alert &alert)
 {
     if (const std::optional<Task> task = taskFor(alert))
-        return task->title + u'…';
+        return task->title() + u'…';
     switch (alert.isExpected ? AlertAction::None : definitionOf(alert.kind).action) {
     case AlertAction::Logs:
         return alert.host.isEmpty() ? WatchPanel::tr("Show logs") : WatchPanel::tr("Logs of %1").arg(alert.host);

@@ -4,6 +4,7 @@
 #include "core/project/parameter_table.h"
 #include "core/workflow/restore/copies/kept_copy.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
+#include "ui/document/tasks.h"
 #include "ui/widgets/text.h"
 
 #include <QButtonGroup>
@@ -203,9 +204,9 @@ void UpgradeDialog::describe(OperationPreview &preview)
         return;
     QStringList findings;
     for (const Error &blocker : blockers)
-        findings << tr("Blocker: %1").arg(blocker.what) + u'\n' + blocker.hint;
+        findings << tr("Blocker: %1").arg(blocker.what) + u'\n' + withTaskNames(blocker.hint);
     for (const Error &warning : report_->warnings())
-        findings << warning.what + u'\n' + warning.hint;
+        findings << warning.what + u'\n' + withTaskNames(warning.hint);
     preview.forecast->warnings = findings + preview.forecast->warnings;
 }
 

@@ -1,5 +1,6 @@
 #include "ui/wizard/review/deploy_gate.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/config/setting_text.h"
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/restore/verified_restore.h"
@@ -21,6 +22,12 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::DeployGate)
 };
 
+Advice labeledHint(Advice hint)
+{
+    static_cast<QString &>(hint) = withFieldLabels(hint);
+    return hint;
+}
+
 void addFindings(DeployGate &gate, const ProjectDocument &document)
 {
     for (const Finding &finding : document.findings()) {
@@ -28,7 +35,7 @@ void addFindings(DeployGate &gate, const ProjectDocument &document)
         const bool accepted = warning && document.project().acceptedWarnings.contains(finding.rule);
         GateItem item{warning ? State::Warning : State::Problem,
                       sentence(document.project(), finding.text),
-                      withFieldLabels(finding.hint),
+                      labeledHint(finding.hint),
                       {},
                       accepted};
         item.field = finding.field;
@@ -47,11 +54,12 @@ void addPendingRestarts(DeployGate &gate, const ClusterFacts &facts)
             members[settingText(setting)] << setting.member;
     }
     for (const auto &[setting, names] : members.asKeyValueRange())
-        gate.items.push_back({State::Warning,
-                              Words::tr("Pending restart of %1: %2").arg(names.join(QStringLiteral(", ")), setting),
-                              Words::tr("Deployment does not restart members. Run howdahctl restart --role any."),
-                              {},
-                              false});
+        gate.items.push_back(
+            {State::Warning,
+             Words::tr("Pending restart of %1: %2").arg(names.join(QStringLiteral(", ")), setting),
+             advise(Words::tr("Deployment does not restart members. Run %1."), {taskCommand(TaskId::RollingRestart)}),
+             {},
+             false});
 }
 
 void addPlan(DeployGate &gate, const ComparedPlan &compared)
@@ -60,18 +68,18 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
     if (compared.error)
         gate.items.push_back({State::Problem, compared.error->what, compared.error->hint, {}, false});
     for (auto failure = compared.failures.cbegin(); failure != compared.failures.cend(); ++failure)
-        gate.items.push_back(
-            {State::Unknown,
-             Words::tr("%1 is unreachable").arg(failure.key()),
-             failure->hint.isEmpty() ? failure->what : failure->what + QLatin1Char('\n') + failure->hint,
-             {},
-             false});
-    for (const Error &blocked : compared.plan.blocked)
-        gate.items.push_back({State::Problem,
-                              blocked.what,
-                              blocked.code == ErrorCode::staleFiles ? blocked.evidence : withFieldLabels(blocked.hint),
+        gate.items.push_back({State::Unknown,
+                              Words::tr("%1 is unreachable").arg(failure.key()),
+                              joinAdvice({failure->what, failure->hint}, u'\n'),
                               {},
                               false});
+    for (const Error &blocked : compared.plan.blocked)
+        gate.items.push_back(
+            {State::Problem,
+             blocked.what,
+             blocked.code == ErrorCode::staleFiles ? Advice(blocked.evidence) : labeledHint(blocked.hint),
+             {},
+             false});
     for (const howdah::Step &step : compared.plan.steps) {
         for (const Loss &loss : step.losses())
             gate.items.push_back(
@@ -84,7 +92,7 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
                  false});
     }
     for (const PlanWarning &warning : planWarnings(compared.project, compared.plan))
-        gate.items.push_back({State::Warning, warning.text, withFieldLabels(warning.hint), {}, false});
+        gate.items.push_back({State::Warning, warning.text, labeledHint(warning.hint), {}, false});
 }
 
 /// A warning that several hosts have is listed once.
@@ -105,7 +113,7 @@ void addCheckWarnings(DeployGate &gate, const Workspace &workspace)
         gate.items.push_back(
             {State::Warning,
              names.isEmpty() ? sentence(project, warning.text) : QStringLiteral("%1: %2").arg(names, warning.text),
-             withFieldLabels(warning.hint),
+             labeledHint(warning.hint),
              {},
              false});
     }
@@ -132,7 +140,7 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
             check.check == QLatin1String("login") && gate.compared && gate.compared->failures.contains(check.host);
         if (isUnreached || std::any_of(gate.items.begin(), gate.items.end(), isSame))
             continue;
-        QStringList detail{sentence(project, withFieldLabels(check.hint)),
+        QStringList detail{sentence(project, check.hint),
                            isOld ? Words::tr("This result may be out of date. Check again on the Hosts page.")
                                  : Words::tr("Found by the last check on the Hosts page.")};
         detail.removeAll(QString());

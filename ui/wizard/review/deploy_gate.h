@@ -9,7 +9,7 @@ namespace howdah::ui {
 struct GateItem {
     State state = State::Problem;
     QString text;
-    QString detail;
+    Advice detail;
     QString rule;          ///< of a warning that can be accepted here
     bool accepted = false; ///< of such a warning
     QString field{};       ///< of the project file, if the item is about one

@@ -101,16 +101,15 @@ QWidget *GateList::rowOf(const GateItem &item)
         layout->addWidget(detail, next++, 1);
     }
     for (const Task &task : tasksIn(item.detail)) {
-        if (QStringList{QStringLiteral("check"), QStringLiteral("deploy"), QStringLiteral("plan")}.contains(
-                task.command)) // this page
+        if (task.title() == taskTitle(TaskId::Plan)) // this page
             continue;
-        auto *button = new QPushButton(task.title + u'…');
+        auto *button = new QPushButton(task.title() + u'…');
         offerTask(*button, task);
         layout->addWidget(button, next++, 1, Qt::AlignLeft);
     }
     if (!item.field.isEmpty() && !item.accepted) {
-        auto *button = new QPushButton(tr("Show setting"));
-        offerTask(*button, {QStringLiteral("field"), {}, item.field});
+        auto *button = new QPushButton(taskTitle(TaskId::ShowSetting));
+        offerTask(*button, {TaskId::ShowSetting, item.field});
         layout->addWidget(button, next++, 1, Qt::AlignLeft);
     }
     if (!item.rule.isEmpty()) {

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/adoption/take_over.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/facts/postgres/patroni_file.h"
 #include "core/plan/plan_text.h"
@@ -35,7 +36,7 @@ qint64 timeOfSecondAdoption(const PlanContext &context)
     return latest;
 }
 
-void decline(PlanBuilder &plan, const QString &what, const QString &hint)
+void decline(PlanBuilder &plan, const QString &what, const Advice &hint)
 {
     plan.refuse(refusal("adoption-blocked", what, hint));
 }
@@ -78,9 +79,8 @@ void refuseOldData(const PlanContext &context, const Host &host, const ControlDa
         decline(plan,
                 PlanText::tr("%1 is a primary, but another server is or was a primary too (possible split-brain)")
                     .arg(where),
-                PlanText::tr(
-                    "if howdahctl give-back was interrupted, run it again. Otherwise decide which data to keep; %1")
-                    .arg(without));
+                advise(PlanText::tr("if %2 was interrupted, run it again. Otherwise decide which data to keep; %1"),
+                       {without, taskCommand(TaskId::GiveBack)}));
     else if (facts.postgres.found() == nullptr
              && !context.initialized) // afterwards the step sees to it: a paused Patroni starts no standby
         decline(
@@ -124,9 +124,8 @@ void refuseOtherPasswords(const PlanContext &context, const PostgresFacts &serve
                     PlanText::tr("role %1, which Patroni uses, already exists with a password that differs from the "
                                  "one in the secrets")
                         .arg(account.role),
-                    PlanText::tr("deploy with \"howdahctl rotate PROJECT --typed %1\" and enter the existing password, "
-                                 "or rename the role")
-                        .arg(account.secret));
+                    advise(PlanText::tr("deploy with \"%1\" and enter the existing password, or rename the role"),
+                           {taskCommand(TaskId::Rotate, "PROJECT --typed %1", account.secret)}));
     }
 }
 
@@ -142,7 +141,8 @@ void refuseOtherBeginnings(const PlanContext &context, const Host &primary, Plan
         decline(plan,
                 PlanText::tr("os.upgrade would restart the server on %1 before a replica can be promoted")
                     .arg(primary.name),
-                PlanText::tr("remove os.upgrade, and run howdahctl update --system after the adoption"));
+                advise(PlanText::tr("remove os.upgrade, and run %1 after the adoption"),
+                       {taskCommand(TaskId::Update, "--system")}));
     if (primary.tags.noFailover)
         decline(plan,
                 PlanText::tr("%1 is the primary, but its nofailover tag would prevent it from becoming the leader")

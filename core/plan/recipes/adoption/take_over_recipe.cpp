@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/primary_configuration.h"
 #include "core/plan/recipes/adoption/take_over.h"
@@ -137,7 +138,8 @@ void planRename(const PlanContext &context, const Host &host, const QStringList 
         {takeOverScript(context, host, "do").detached(QStringLiteral("take-over")).within(2h).shownAs(shown)},
         {QStringLiteral("PostgreSQL")}));
     step.note({{PlanText::tr("disconnects all sessions on %1 and causes a few seconds of downtime").arg(host.name),
-                PlanText::tr("to undo the adoption at any step, run howdahctl give-back PROJECT")}});
+                advise(PlanText::tr("to undo the adoption at any step, run %1"),
+                       {taskCommand(TaskId::GiveBack, "PROJECT")})}});
     step.note(listenNotes(context, host));
     step.note(replacedPgbackrestNotes(context, host));
     plan.add(std::move(step));

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/recipes.h"
 
@@ -144,14 +145,15 @@ void refuseToForgetCluster(const PlanContext &context, PlanBuilder &plan)
         || std::none_of(members.begin(), members.end(), hasPatroni)
         || 2 * lost <= static_cast<qsizetype>(voters.size()))
         return;
-    plan.refuse(refusal("etcd-data-lost",
-                        PlanText::tr("%1 of %2 etcd members have lost their data, but the members of cluster %3 still "
-                                     "have their PostgreSQL data")
-                            .arg(lost)
-                            .arg(voters.size())
-                            .arg(context.project.cluster),
-                        PlanText::tr("run howdahctl recover instead, which rebuilds "
-                                     "etcd and starts the most advanced member first")));
+    plan.refuse(
+        refusal("etcd-data-lost",
+                PlanText::tr("%1 of %2 etcd members have lost their data, but the members of cluster %3 still "
+                             "have their PostgreSQL data")
+                    .arg(lost)
+                    .arg(voters.size())
+                    .arg(context.project.cluster),
+                advise(PlanText::tr("run %1 instead, which rebuilds etcd and starts the most advanced member first"),
+                       {taskCommand(TaskId::Recover)})));
 }
 
 /// With an empty data directory, every etcd member would lose its identity at once. True if the plan is refused.
@@ -188,7 +190,7 @@ void refuseFullEtcd(const PlanContext &context, PlanBuilder &plan)
     });
     if (isFull)
         plan.refuse(refusal("etcd-full", PlanText::tr("etcd is out of space (NOSPACE alarm) and rejects writes"),
-                            PlanText::tr("free space in etcd first with howdahctl recover")));
+                            advise(PlanText::tr("free space in etcd first with %1"), {taskCommand(TaskId::Recover)})));
 }
 
 /// A running etcd is not taken from plain connections to TLS or back: halfway its members would not understand each other.
@@ -221,10 +223,11 @@ void refuseOtherTransport(const PlanContext &context, const Host &host, StepBuil
         step.refuse(refusal(
             "outdated-secrets",
             PlanText::tr("%1 trusts a different CA than the one in this project's secrets").arg(host.name),
-            PlanText::tr("%1, or deploy with the cluster's original secrets (%2 and %3): with a new CA, the members "
-                         "would no longer trust each other")
-                .arg(pullSecretsHint(), QLatin1String(secret_name::authority),
-                     QLatin1String(secret_name::authorityKey))));
+            advise(
+                PlanText::tr(
+                    "%1, or deploy with the cluster's original secrets (%2 and %3): with a new CA, the members "
+                    "would no longer trust each other"),
+                {pullSecretsHint(), QLatin1String(secret_name::authority), QLatin1String(secret_name::authorityKey)})));
 }
 
 void refuseUnfit(const PlanContext &context, const Host &host, StepBuilder &step)

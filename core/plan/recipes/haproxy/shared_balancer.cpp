@@ -1,5 +1,6 @@
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
 #include "core/project/network_address.h"
@@ -130,8 +131,9 @@ std::vector<Note> sharedBalancerNotes(const QString &cluster, const HostFacts &f
             notes.push_back(
                 {PlanText::tr("does not reload %1 on %2, which keeps running the old HAProxy after a package upgrade")
                      .arg(other.unit, facts.host),
-                 other.cluster.isEmpty() ? PlanText::tr("run systemctl reload %1 afterwards").arg(other.unit)
-                                         : PlanText::tr("run howdahctl update for %1 afterwards").arg(owner)});
+                 other.cluster.isEmpty()
+                     ? Advice(PlanText::tr("run systemctl reload %1 afterwards").arg(other.unit))
+                     : advise(PlanText::tr("run %2 for %1 afterwards"), {owner, taskCommand(TaskId::Update)})});
     }
     return notes;
 }

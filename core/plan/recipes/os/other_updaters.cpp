@@ -1,5 +1,6 @@
 #include "core/plan/recipes/os/other_updaters.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/packages/covered_versions.h"
@@ -129,8 +130,8 @@ void keepOtherUpdatersAway(const PlanContext &context, const Host &host, StepBui
     const HostFacts &facts = context.factsOf(host);
     const auto tell = [&](const ManagedFile &file, const QString &what) {
         if (step.add(Files{{file}}))
-            step.note(
-                {{what, PlanText::tr("run howdahctl update every month to apply these updates as a rolling update")}});
+            step.note({{what, advise(PlanText::tr("run %1 every month to apply these updates as a rolling update"),
+                                     {taskCommand(TaskId::Update)})}});
     };
     if (facts.file(needrestartFolder).kind == FileKind::Directory)
         tell({needrestartRules, Secret(needrestartText(context, host))},

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/packages/required_versions.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/facts/postgres/running_versions.h"
 #include "core/plan/plan_text.h"
@@ -176,14 +177,13 @@ std::optional<Error> tooOldRefusal(const Host &host, const ProgramLimits &progra
     const QVersionNumber &found = isTooOld(packaged) ? packaged : running;
     if (!isTooOld(found))
         return std::nullopt;
-    QString hint =
-        limit.alternative.isEmpty()
-            ? PlanText::tr("install a later %1 (PGDG has one: set packages.source to pgdg)").arg(program.name)
-            : PlanText::tr("install a later %1 (PGDG has one: set packages.source to pgdg), or %2")
-                  .arg(program.name, limit.alternative);
+    Advice hint = limit.alternative.isEmpty()
+                      ? PlanText::tr("install a later %1 (PGDG has one: set packages.source to pgdg)").arg(program.name)
+                      : PlanText::tr("install a later %1 (PGDG has one: set packages.source to pgdg), or %2")
+                            .arg(program.name, limit.alternative);
     if (!packaged.isNull() && !isTooOld(packaged))
-        hint = PlanText::tr("restart Patroni on %1 to use the installed version, %2: howdahctl update PROJECT")
-                   .arg(host.name, packaged.toString());
+        hint = advise(PlanText::tr("restart Patroni on %1 to use the installed version, %2: %3"),
+                      {host.name, packaged.toString(), taskCommand(TaskId::Update, "PROJECT")});
     return refusal("version-too-old",
                    PlanText::tr("%1 %2 on %3 does not support %4, which requires version %5 or later")
                        .arg(program.name, found.toString(), host.name, limit.reason, limit.version.toString()),

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/etcd/etcd_order.h"
 #include "core/plan/recipes/patroni/access_rules.h"
@@ -189,7 +190,8 @@ std::vector<Note> awaitedRestart(const PlanContext &context, const HostFacts &le
     if (waiting.isEmpty())
         return {};
     return {{PlanText::tr("changes settings that require a restart: %1").arg(waiting.join(QStringLiteral(", "))),
-             PlanText::tr("run a rolling restart afterward, with howdahctl restart --role any PROJECT")}};
+             advise(PlanText::tr("run a rolling restart afterward, with %1"),
+                    {taskCommand(TaskId::RollingRestart, "PROJECT")})}};
 }
 
 void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &plan)

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/facts/host/fstab.h"
 #include "core/facts/postgres/patroni_file.h"
 #include "core/plan/filesystem_id.h"
@@ -87,8 +88,8 @@ bool refuseUnmountedData(const PlanContext &context, PlanBuilder &plan)
             "disk-not-mounted",
             PlanText::tr("the cluster has no leader, and %1 is not mounted on %2, which may have the newest data")
                 .arg(mountPoint, member->name),
-            PlanText::tr("On %1, run: sudo mount %2. Then run howdahctl recover PROJECT, and deploy again.")
-                .arg(member->name, mountPoint)));
+            advise(PlanText::tr("On %1, run: sudo mount %2. Then run %3, and deploy again."),
+                   {member->name, mountPoint, taskCommand(TaskId::Recover, "PROJECT")})));
         isRefused = true;
     }
     return isRefused;

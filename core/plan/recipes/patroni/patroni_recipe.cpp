@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/facts/postgres/other_servers.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
@@ -73,11 +74,11 @@ void refuseForeign(const PlanContext &context, const Host &host, StepBuilder &st
                 .arg(control->majorVersion)
                 .arg(context.platformOf(host).postgresVersion),
             control->majorVersion < context.platformOf(host).postgresVersion
-                ? PlanText::tr(
-                      "set postgres.version to %1, or upgrade the cluster with howdahctl upgrade PROJECT --to %2")
-                      .arg(control->majorVersion)
-                      .arg(context.platformOf(host).postgresVersion)
-                : PlanText::tr("set postgres.version to %1").arg(control->majorVersion)));
+                ? advise(PlanText::tr("set postgres.version to %1, or upgrade the cluster with %2"),
+                         {QString::number(control->majorVersion),
+                          taskCommand(TaskId::Upgrade,
+                                      QStringLiteral("PROJECT --to %1").arg(context.platformOf(host).postgresVersion))})
+                : Advice(PlanText::tr("set postgres.version to %1").arg(control->majorVersion))));
 
     for (const Host *other : context.project.withRole(Role::Postgres)) {
         const HostFacts &otherFacts = context.factsOf(*other);
@@ -130,7 +131,8 @@ std::vector<Note> consequences(const PlanContext &context, const Host &host)
     if (found != nullptr && saysRunning(facts) && found->text != listen && !listensElsewhere(host, facts))
         notes.push_back(
             {PlanText::tr("makes PostgreSQL on %1 listen on %2 after its next restart").arg(host.name, listen),
-             PlanText::tr("run a rolling restart afterward, with howdahctl restart --role any PROJECT")});
+             advise(PlanText::tr("run a rolling restart afterward, with %1"),
+                    {taskCommand(TaskId::RollingRestart, "PROJECT")})});
     const YamlValue *restApi = config.find(QStringLiteral("restapi"));
     if (restApi != nullptr && restApi->find(QStringLiteral("allowlist")) == nullptr)
         notes.push_back(

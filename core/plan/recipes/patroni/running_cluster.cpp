@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/postgres/role_sql.h"
@@ -47,10 +48,11 @@ void refuseOtherPassphrase(const PlanContext &context, const Repository &backup,
             "outdated-secrets",
             PlanText::tr("the secret \"%2\" on %1 differs from the one in this project's secrets")
                 .arg(member->name, name),
-            withNamesOf(backup,
-                        PlanText::tr("%1: the repository cannot be read without the previous passphrase. To use a new "
-                                     "passphrase, also set a different backup.path")
-                            .arg(pullSecretsHint()))));
+            advise(withNamesOf(
+                       backup,
+                       PlanText::tr("%1: the repository cannot be read without the previous passphrase. To use a new "
+                                    "passphrase, also set a different backup.path")),
+                   {pullSecretsHint()})));
         return; // the others will say the same
     }
 }
@@ -97,10 +99,10 @@ void refuseForeignSecrets(const PlanContext &context, PlanBuilder &plan)
     plan.refuse(refusal(
         "outdated-secrets",
         PlanText::tr("none of this project's secrets matches the running cluster %1").arg(context.project.cluster),
-        PlanText::tr(
-            "%1, or deploy with the cluster's original secrets (--secrets FILE). To change all secrets, change "
-            "the Patroni REST API password (%2) in a second deployment")
-            .arg(pullSecretsHint(), QLatin1String(secret_name::restApi))));
+        advise(PlanText::tr(
+                   "%1, or deploy with the cluster's original secrets (--secrets FILE). To change all secrets, change "
+                   "the Patroni REST API password (%2) in a second deployment"),
+               {pullSecretsHint(), QLatin1String(secret_name::restApi)})));
 }
 
 /// As the first member that answers lists them.
@@ -121,13 +123,13 @@ void refuseForgottenMembers(const PlanContext &context, PlanBuilder &plan)
         const Host *known = context.project.findHost(name);
         if (name.isEmpty() || (known != nullptr && known->has(Role::Postgres)))
             continue;
-        plan.refuse(refusal(
-            "member-not-in-project",
-            PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
-                .arg(name, context.project.cluster),
-            PlanText::tr("add the member back to the project. To remove it, then run howdahctl remove PROJECT %1 "
-                         "(desktop app: Cluster > Remove host)")
-                .arg(name)));
+        plan.refuse(
+            refusal("member-not-in-project",
+                    PlanText::tr("%1 is a running member of cluster %2, but the project does not list it as a member")
+                        .arg(name, context.project.cluster),
+                    advise(PlanText::tr("add the member back to the project. To remove it, then run %1 (desktop app: "
+                                        "Cluster > Remove host)"),
+                           {taskCommand(TaskId::Remove, "PROJECT %1", name)})));
     }
 }
 

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/service_recipe.h"
@@ -28,8 +29,8 @@ void refuseUnusableBackupServer(const PlanContext &context, const Host &member, 
         step.refuse(refusal(
             "outdated-secrets",
             PlanText::tr("the backup server would admit a revoked certificate that has the name %1").arg(member.name),
-            PlanText::tr("run howdahctl renew PROJECT with backup.from_replica set, which gives the members' "
-                         "certificates new names")));
+            advise(PlanText::tr("run %1 with backup.from_replica set, which gives the members' certificates new names"),
+                   {taskCommand(TaskId::Renew, "PROJECT")})));
 }
 
 QByteArray backupServerConfig(const PlanContext &context, const Host &host)

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/patroni/await_member.h"
@@ -153,7 +154,8 @@ std::vector<Note> unknownPasswordNotes(const PlanContext &context, const QString
     if (!isUnknown(context.inputs.secrets, name) || startsFromBackup(context) || nobodyLeads(context))
         return {};
     return {{PlanText::tr("creates role %1 without a password, because its password is unknown").arg(owner),
-             PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1").arg(name)}};
+             advise(PlanText::tr("the role cannot log in until you run %1"),
+                    {taskCommand(TaskId::Rotate, "PROJECT %1", name)})}};
 }
 
 /// The access of users follows the declared owner, so they would lose the tables of the real one.

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/facts/member/requirements.h"
 #include "core/plan/plan_text.h"
@@ -88,7 +89,7 @@ std::vector<Note> switchoverNotes(const PlanContext &context)
                          PlanText::tr("to keep their contents, run ALTER TABLE … SET LOGGED first")});
     if (leader.member && leader.member->skipped)
         notes.push_back({PlanText::tr("may promote a member that lacks a library; the databases were not compared"),
-                         PlanText::tr("run howdahctl status first")});
+                         advise(PlanText::tr("run %1 first"), {taskCommand(TaskId::Status)})});
     for (const Host *host : context.project.withRole(Role::Postgres)) {
         if (host == context.leader || host->tags.noFailover)
             continue;

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/users/users_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/patroni/access_rules.h"
@@ -142,7 +143,8 @@ void addUserChanges(const PlanContext &context, const AccessState &applied, cons
         else if (isUnknown(context.inputs.secrets, name) && !startsFromBackup(context))
             notes.push_back(
                 {PlanText::tr("creates role %1 without a password, because its password is unknown").arg(login),
-                 PlanText::tr("the role cannot log in until you run howdahctl rotate PROJECT %1").arg(name)});
+                 advise(PlanText::tr("the role cannot log in until you run %1"),
+                        {taskCommand(TaskId::Rotate, "PROJECT %1", name)})});
     }
     step.add(Act::always(restoresData(context)
                              ? PlanText::tr("Replace the users and access in the backup with those of the project")

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 
+#include "core/base/task_table.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
@@ -12,7 +13,7 @@ namespace howdah {
 
 namespace {
 
-Error virtualIpBlocker(const QString &what, const QString &hint)
+Error virtualIpBlocker(const QString &what, const Advice &hint)
 {
     return refusal("virtual-ip-blocked", what, hint);
 }
@@ -135,9 +136,9 @@ std::optional<Error> formerPeerRefusal(const PlanContext &context, const HostFac
                 PlanText::tr("load balancer %1 (%2) is no longer in the project, but its keepalived would take the "
                              "virtual IP address")
                     .arg(peer.key(), peer.value()),
-                PlanText::tr("add the host to the project again, then run howdahctl remove PROJECT %1 (with "
-                             "--unreachable if the host is lost)")
-                    .arg(peer.key()));
+                advise(PlanText::tr(
+                           "add the host to the project again, then run %1 (with --unreachable if the host is lost)"),
+                       {taskCommand(TaskId::Remove, "PROJECT %1", peer.key())}));
     }
     return std::nullopt;
 }

@@ -1,6 +1,7 @@
 #include "core/workflow/restore/copies/kept_copy.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
@@ -133,8 +134,11 @@ Result<KeptCopy> KeptCopies::find(const QString &name) const
         return *found;
     if (const QString host = name.section(QLatin1Char(':'), 0, 0); failures.contains(host))
         return fail(failures.value(host));
-    return fail(ErrorKind::Usage, WorkflowText::tr("%1 is not a kept copy").arg(name),
-                WorkflowText::tr("List the kept copies with howdahctl copies, and specify one as HOST:PATH."));
+    return fail({ErrorKind::Usage,
+                 WorkflowText::tr("%1 is not a kept copy").arg(name),
+                 advise(WorkflowText::tr("List the kept copies with %1, and specify one as HOST:PATH."),
+                        {taskCommand(TaskId::Copies)}),
+                 {}});
 }
 
 std::optional<KeptCopy> keptCopyAt(const QString &host, const QString &path)

@@ -1,5 +1,6 @@
 #include "core/workflow/restore/copies/kept_copy_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
 #include "core/tools/host_program.h"
@@ -59,7 +60,8 @@ std::optional<Error> KeptCopyWorkflow::refused(const Snapshot &snapshot) const
         return snapshot.failures.value(copy_.host);
     if (!keptCopyAt(copy_.host, copy_.path()) || !snapshot.facts.value(copy_.host).oldCopies.contains(copy_.path()))
         return refusal("unknown-copy", WorkflowText::tr("%1 is not a kept copy").arg(location),
-                       WorkflowText::tr("List the kept copies with howdahctl copies, and specify one as HOST:PATH."));
+                       advise(WorkflowText::tr("List the kept copies with %1, and specify one as HOST:PATH."),
+                              {taskCommand(TaskId::Copies)}));
     if (copy_.state == KeptCopy::State::InUse)
         return refusal(
             "copy-in-use",
@@ -72,10 +74,10 @@ std::optional<Error> KeptCopyWorkflow::refused(const Snapshot &snapshot) const
                        WorkflowText::tr("%1 may be needed to finish or revert an interrupted restore: a member is "
                                         "unreachable, disabled or without data")
                            .arg(location),
-                       WorkflowText::tr("Run howdahctl recover first."));
+                       advise(WorkflowText::tr("Run %1 first."), {taskCommand(TaskId::Recover)}));
     if (action_ == Action::Remove && copy_.state == KeptCopy::State::Open)
         return refusal("copy-in-use", WorkflowText::tr("%1 is open").arg(location),
-                       WorkflowText::tr("Close it first (howdahctl copies --close)."));
+                       advise(WorkflowText::tr("Close it first (%1)."), {taskCommand(TaskId::Copies, "--close")}));
     if (action_ == Action::Open && copy_.state == KeptCopy::State::Incomplete)
         return refusal(
             "copy-incomplete",

@@ -1,6 +1,7 @@
 #include "core/workflow/restore/point_in_time/restore_picture.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -89,7 +90,8 @@ std::optional<Error> Restoring::refusedCluster() const
                        Words::tr("configure a repository in the project, then deploy"));
     if (status_.leader.isEmpty())
         return refusal("no-leader", Words::tr("the cluster has no leader"),
-                       Words::tr("run howdahctl recover first, so that the newest data is preserved as well"));
+                       advise(Words::tr("run %1 first, so that the newest data is preserved as well"),
+                              {taskCommand(TaskId::Recover)}));
     if (!project_.findHost(order_.on) || !project_.findHost(order_.on)->has(Role::Postgres))
         return refusal("unknown-member", Words::tr("%1 is not a member of the cluster").arg(order_.on),
                        Words::tr("specify a database host of the project, or omit the host"));
@@ -101,9 +103,10 @@ std::optional<Error> Restoring::refusedCluster() const
         if (!concerned || !dataOf(member.name).isEmpty())
             continue;
         if (sizing_.hasOnlyWorkingCopy(member.name))
-            return refusal(
-                "restore-interrupted", Words::tr("an interrupted restore has left %1 without data").arg(member.name),
-                Words::tr("continue on that member with --in-place, or reinitialize it with howdahctl recover"));
+            return refusal("restore-interrupted",
+                           Words::tr("an interrupted restore has left %1 without data").arg(member.name),
+                           advise(Words::tr("continue on that member with --in-place, or reinitialize it with %1"),
+                                  {taskCommand(TaskId::Recover)}));
         away << member.name;
     }
     if (!away.isEmpty())
@@ -120,7 +123,7 @@ std::optional<Error> Restoring::refusedCluster() const
     if (status_.paused && !order_.onlyCopy)
         return refusal("cluster-paused",
                        Words::tr("the cluster is paused, so stopping Patroni would leave PostgreSQL running"),
-                       Words::tr("run howdahctl resume first"));
+                       advise(Words::tr("run %1 first"), {taskCommand(TaskId::Resume)}));
     return std::nullopt;
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/moment.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/restorable.h"
 #include "core/facts/postgres/lsn.h"
@@ -81,8 +82,8 @@ public:
                 "repository-unreachable",
                 Words::tr("could not read repository %1: %2").arg(order_.repository).arg(status_.repositoryFault),
                 repositoriesOf(project).size() > 1
-                    ? Words::tr("restore from the other repository (--repo %1)").arg(3 - order_.repository)
-                    : Words::tr("test access to the repository with howdahctl check"));
+                    ? Advice(Words::tr("restore from the other repository (--repo %1)").arg(3 - order_.repository))
+                    : advise(Words::tr("test access to the repository with %1"), {taskCommand(TaskId::Check)}));
         return std::nullopt;
     }
 
@@ -101,8 +102,8 @@ public:
                           "times are on timeline %3")
                     .arg(momentText(left->until), momentText(left->from))
                     .arg(left->timeline),
-                Words::tr("specify that timeline to recover along it (howdahctl restore --timeline %1)")
-                    .arg(left->timeline));
+                advise(Words::tr("specify that timeline to recover along it (%1)"),
+                       {taskCommand(TaskId::Restore, QStringLiteral("--timeline %1").arg(left->timeline))}));
         return std::nullopt;
     }
 
@@ -114,10 +115,9 @@ public:
                            Words::tr("check the former path, and choose a time before the objects were deleted; the "
                                      "bucket must have had versioning"));
         if (!since_.isValid())
-            return refusal(
-                "no-backup", Words::tr("no backup was found in the repository"),
-                Words::tr(
-                    "test access to the repository with howdahctl check, or take a backup with howdahctl backup"));
+            return refusal("no-backup", Words::tr("no backup was found in the repository"),
+                           advise(Words::tr("test access to the repository with %1, or take a backup with %2"),
+                                  {taskCommand(TaskId::Check), taskCommand(TaskId::Backup)}));
         if (order_.target.kind != TargetKind::Backup)
             return refusal(
                 "no-backup", Words::tr("no backup is available for recovery target %1").arg(describe(order_.target)),

@@ -1,5 +1,6 @@
 #include "core/workflow/restore/recover/member_faults.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/data_disk.h"
 
@@ -11,7 +12,7 @@ namespace {
 
 Error unmountedRefusal(const QString &host, const QString &mountPoint, bool isInFstab)
 {
-    QString hint = unmountedDiskAdvice(host, mountPoint, isInFstab);
+    Advice hint = unmountedDiskAdvice(host, mountPoint, isInFstab);
     if (isInFstab)
         hint += QLatin1Char(' ')
                 + Words::tr("Only if the disk is permanently lost, remove its line from /etc/fstab instead. Any data "
@@ -69,9 +70,8 @@ std::optional<Error> refusedWaiting(const RecoveryLook &look, const std::vector<
     return refusal(
         "postgres-error",
         Words::tr("PostgreSQL fails to start on every member; %1 reports: %2").arg(newest.name, newest.failure),
-        Words::tr("Fix the error on %1 first, because it has the newest data. For the full log, run howdahctl logs "
-                  "PROJECT %1.")
-            .arg(newest.name));
+        advise(Words::tr("Fix the error on %1 first, because it has the newest data. For the full log, run %2."),
+               {newest.name, taskCommand(TaskId::Logs, "PROJECT %1", newest.name)}));
 }
 
 QStringList memberFaults(const RecoveryLook &look)

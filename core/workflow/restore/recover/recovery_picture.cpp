@@ -1,5 +1,6 @@
 #include "core/workflow/restore/recover/recovery_picture.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/held_election.h"
 #include "core/plan/context.h"
@@ -213,10 +214,12 @@ QString summaryWithoutSteps(const RecoveryLook &look, const RecoveryPicture &pic
                                "leader, bring %1 back online before you consider a failover.")
                          .arg(picture.unknown.join(QStringLiteral(", ")));
     else if (!sentences.isEmpty())
-        sentences << Words::tr("Patroni may still elect another member: see howdahctl status.");
+        sentences << advise(Words::tr("Patroni may still elect another member: see %1."),
+                            {taskCommand(TaskId::Status)});
     else
-        sentences << Words::tr("All required services are running, and Patroni will elect a leader automatically. "
-                               "Wait, then check with howdahctl status.");
+        sentences << advise(Words::tr("All required services are running, and Patroni will elect a leader "
+                                      "automatically. Wait, then check with %1."),
+                            {taskCommand(TaskId::Status)});
     return sentences.join(QLatin1Char(' '));
 }
 
@@ -296,8 +299,9 @@ std::optional<Error> refusedFor(const RecoveryLook &look, const RecoveryPicture 
         return refusal("port-in-use",
                        Words::tr("the members cannot start because another server is using their port: %1")
                            .arg(lockedOut.join(QStringLiteral(", "))),
-                       Words::tr("run howdahctl deploy. The plan identifies the conflicting server; if it is Debian’s "
-                                 "default cluster, it is stopped and disabled at boot, and its data is kept"));
+                       advise(Words::tr("run %1. The plan identifies the conflicting server; if it is Debian’s default "
+                                        "cluster, it is stopped and disabled at boot, and its data is kept"),
+                              {taskCommand(TaskId::Deploy)}));
     if (look.leader.isEmpty() && picture.newest.isEmpty())
         return refusal("data-missing", Words::tr("the cluster’s data was not found on any reachable member"),
                        Words::tr("mount the data disk, or bring the other members back online; starting now would "
@@ -335,10 +339,11 @@ void notePause(const RecoveryLook &look, RecoveryPicture &picture)
     if (picture.steps.empty() && !picture.forecast.refused)
         picture.forecast.refused = refusal(
             "cluster-paused", Words::tr("the cluster is paused, so Patroni does not start or promote any member"),
-            Words::tr("run howdahctl resume, then try again"));
+            advise(Words::tr("run %1, then try again"), {taskCommand(TaskId::Resume)}));
     else
-        picture.forecast.effects << Words::tr("The cluster is paused, so Patroni does not promote any member "
-                                              "automatically. Run howdahctl resume when Patroni is running again.");
+        picture.forecast.effects << advise(Words::tr("The cluster is paused, so Patroni does not promote any member "
+                                                     "automatically. Run %1 when Patroni is running again."),
+                                           {taskCommand(TaskId::Resume)});
 }
 
 void addFound(const RecoveryLook &found, RecoveryPicture &picture)

@@ -1,6 +1,7 @@
 #include "core/workflow/restore/table/extract_workflow.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
@@ -44,9 +45,9 @@ QJsonObject replicaSpace(const ClusterStatus &status)
     return space;
 }
 
-Error withHint(Error error, const QString &sentence)
+Error withHint(Error error, const Advice &sentence)
 {
-    error.hint = (error.hint + QLatin1Char(' ') + sentence).trimmed();
+    error.hint = joinAdvice({error.hint, sentence});
     return error;
 }
 
@@ -224,9 +225,8 @@ Outcome ExtractWorkflow::verify(const Prepared &prepared, const RunReport &repor
     const QString &on = planned.restore.on;
     const QString copy = restoredCopy(restoringDataDirectory(planned), planned.restore);
     const auto idOf = [&](const QString &step) { return on + QLatin1Char('/') + step; };
-    const QString leftOver =
-        WorkflowText::tr("The temporary copy %1 is kept; remove it with howdahctl copies --remove.")
-            .arg(on + QLatin1Char(':') + copy);
+    const Advice leftOver = advise(WorkflowText::tr("The temporary copy %1 is kept; remove it with %2."),
+                                   {on + QLatin1Char(':') + copy, taskCommand(TaskId::Copies, "--remove")});
     const std::optional<ExtractReport> extracted =
         parseExtractReport(report.outputs.value(idOf(QStringLiteral("extract"))).value_or(CommandOutput()).out);
     if (!extracted) {
@@ -244,12 +244,14 @@ Outcome ExtractWorkflow::verify(const Prepared &prepared, const RunReport &repor
     const QByteArray restored =
         report.outputs.value(idOf(name(RecoveryAct::RestoreCopy))).value_or(CommandOutput()).out;
     addDrops(*result_, restoreReportIn(restored).value_or(RestoreReport()).drops);
-    if (!report.finishedSteps.contains(idOf(QStringLiteral("remove-copy"))))
+    Advice summary = order_.isDump()
+                         ? WorkflowText::tr("dumped %1 to %2 on this computer (%3)")
+                               .arg(order_.subject(), order_.file, bytesText(extracted->bytes))
+                         : WorkflowText::tr("recovered %1 as %2").arg(order_.subject(), order_.destination());
+    if (!report.finishedSteps.contains(idOf(QStringLiteral("remove-copy")))) {
         result_->notes << leftOver;
-    const QString summary = order_.isDump()
-                                ? WorkflowText::tr("dumped %1 to %2 on this computer (%3)")
-                                      .arg(order_.subject(), order_.file, bytesText(extracted->bytes))
-                                : WorkflowText::tr("recovered %1 as %2").arg(order_.subject(), order_.destination());
+        summary.tasks = leftOver.tasks;
+    }
     const QString rows = order_.table.isEmpty()
                              ? WorkflowText::tr("Tables: %1, rows: %2").arg(extracted->tables).arg(extracted->rows)
                              : WorkflowText::tr("Rows: %1").arg(extracted->rows);

@@ -1,5 +1,6 @@
 #include "core/workflow/restore/test/verify_workflow.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/plan/context.h"
 #include "core/plan/restore/restore_test_files.h"
@@ -116,7 +117,7 @@ Result<MemberStatus> VerifyWorkflow::chooseMember(const Snapshot &snapshot) cons
         return fail(refusal("host-unreadable",
                             WorkflowText::tr("cannot run a restore test: no data directory was found on %1")
                                 .arg(wanted.isEmpty() ? WorkflowText::tr("any reachable member") : wanted),
-                            WorkflowText::tr("Check the members with howdahctl status.")));
+                            advise(WorkflowText::tr("Check the members with %1."), {taskCommand(TaskId::Status)})));
     const auto rank = [&](const MemberStatus &member) {
         return std::tuple(!project.backup.test.directory.isEmpty() || mayHoldTestRestore(member, status),
                           member.name != status.leader, member.freeBesideData.value_or(0));
@@ -138,9 +139,10 @@ Plan VerifyWorkflow::plan(const Snapshot &snapshot) const
     if (const std::optional<Error> error = refusalOfTestSettings(project))
         return {{}, {*error}};
     if (const QString busy = runningRestoreTest(project, snapshot.facts); !busy.isEmpty())
-        return {{},
-                {refusal("operation-pending", WorkflowText::tr("a restore test is already running on %1").arg(busy),
-                         WorkflowText::tr("Wait for its result, which howdahctl status shows."))}};
+        return {
+            {},
+            {refusal("operation-pending", WorkflowText::tr("a restore test is already running on %1").arg(busy),
+                     advise(WorkflowText::tr("Wait for its result, which %1 shows."), {taskCommand(TaskId::Status)}))}};
     const Result<MemberStatus> member = chooseMember(snapshot);
     if (!member)
         return {{}, {member.error()}};

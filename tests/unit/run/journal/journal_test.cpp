@@ -1,5 +1,6 @@
 #include "core/run/journal/journal.h"
 
+#include "core/base/task_table.h"
 #include "core/run/journal/event_json.h"
 
 #include <gmock/gmock.h>
@@ -65,6 +66,16 @@ TEST_F(JournalTest, WhatIsWrittenIsRead)
     EXPECT_TRUE(journal->events == oneOfEach());
     EXPECT_FALSE(journal->truncated);
     EXPECT_EQ(journal->unreadable, 0);
+}
+
+TEST_F(JournalTest, TheTasksOfAHintAreReadBack)
+{
+    const Advice hint = advise("Run %1.", {taskCommand(TaskId::Reinit, "PROJECT %1", "pg2")});
+    writeAll({{1'769'860'800'128, StepFailed{"pg2/patroni", "pg2", {ErrorKind::RemoteExit, "what", hint, {}}, 13}}});
+    const Result<Journal> journal = readJournal(path);
+    ASSERT_TRUE(journal);
+    ASSERT_EQ(journal->events.size(), 1U);
+    EXPECT_EQ(std::get<StepFailed>(journal->events.front().what).error.hint.tasks, hint.tasks);
 }
 
 TEST_F(JournalTest, ALineIsThereAsSoonAsItIsWrittenAndTheUsersAlone)

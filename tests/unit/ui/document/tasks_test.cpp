@@ -1,13 +1,8 @@
 #include "ui/document/tasks.h"
 
-#include "tests/support/source_path.h"
 #include "ui/document/sentence.h"
 
 #include <gtest/gtest.h>
-
-#include <QFile>
-#include <QRegularExpression>
-#include <QXmlStreamReader>
 
 namespace howdah::test::tasks_test {
 namespace {
@@ -22,34 +17,25 @@ TEST(Evidence, AMarkerIsHiddenOnlyIfItWasDiagnosed)
 
 TEST(Tasks, ACommandBecomesItsNameWithItsSubject)
 {
-    EXPECT_EQ(ui::withTaskNames("Stop it: howdahctl stop PROJECT db-1.example patroni."),
-              "Stop it: “Stop service” (db-1.example).");
-    EXPECT_EQ(ui::withTaskNames("Führen Sie howdahctl restart --role any PROJECT aus."),
-              "Führen Sie “Rolling restart” aus.");
-    EXPECT_EQ(ui::withTaskNames("See howdahctl logs PROJECT HOST --of etcd."), "See “Logs”.");
-    EXPECT_EQ(ui::withTaskNames("Run howdahctl schema."), "Run howdahctl schema.");
-    const std::vector<ui::Task> tasks =
-        ui::tasksIn("howdahctl renew PROJECT --authority, then howdahctl reinit PROJECT pg2");
-    ASSERT_EQ(tasks.size(), 2U);
-    EXPECT_EQ(tasks[0].command, "renew --authority");
-    EXPECT_EQ(tasks[1].subject, "pg2");
+    const Advice stop = taskCommand(TaskId::Stop, "PROJECT %1 patroni", "db-1.example");
+    EXPECT_EQ(ui::withTaskNames(advise("Stop it: %1.", {stop})), "Stop it: “Stop service” (db-1.example).");
+    EXPECT_EQ(
+        ui::withTaskNames(advise("%1, %2", {taskCommand(TaskId::Copies), taskCommand(TaskId::Copies, "--remove")})),
+        "“Kept copies”, “Kept copies”");
 }
 
-TEST(Tasks, EveryCommandInAMessageHasATaskOrNoCounterpart)
+TEST(Tasks, EachTitleGetsOneButton)
 {
-    QFile file(sourcePath("/resources/i18n/howdah_de.ts"));
-    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-    const QRegularExpression command("howdahctl ([a-z][a-z-]+( --nagios)?)");
-    QStringList left;
-    for (QXmlStreamReader xml(&file); !xml.atEnd();) {
-        if (xml.readNext() != QXmlStreamReader::StartElement || xml.name() != u"source")
-            continue;
-        for (const QRegularExpressionMatch &match : command.globalMatch(ui::withTaskNames(xml.readElementText())))
-            left << match.captured(1);
-    }
-    left.sort();
-    left.removeDuplicates();
-    EXPECT_EQ(left.join(", ").toStdString(), "adopt, clone, import, new, prompts, status --nagios");
+    const Advice advice = joinAdvice(
+        {taskCommand(TaskId::Check), taskCommand(TaskId::Deploy), taskCommand(TaskId::Reinit, "PROJECT %1", "pg2")});
+    EXPECT_EQ(ui::tasksIn(advice), (std::vector<ui::Task>{{TaskId::Check}, {TaskId::Reinit, "pg2"}}));
+}
+
+TEST(Tasks, PlainTextGetsTitlesButNoButtons)
+{
+    const Advice plain = "howdahctl restart --role any PROJECT, howdahctl resume, howdahctl schema";
+    EXPECT_EQ(ui::withTaskNames(plain), "“Rolling restart”, “Resume failover”, howdahctl schema");
+    EXPECT_TRUE(ui::tasksIn(plain).empty());
 }
 
 } // namespace

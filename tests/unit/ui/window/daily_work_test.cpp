@@ -1,5 +1,6 @@
 // What connects the parts of a window on a running cluster: runs, hints, changes that are not deployed, and the switcher.
 
+#include "core/base/task_table.h"
 #include "core/project/file/project_file.h"
 #include "core/record/shared_project.h"
 #include "core/run/survey/deployed_project.h"
@@ -120,7 +121,7 @@ TEST_F(DailyWork, AWindowStaysOpenUntilItsRunHasStopped)
 TEST_F(DailyWork, TheButtonOfAHintOpensItsTaskForItsHost)
 {
     const QWidget *card = window_.findChild<ui::NoticeArea *>()->showError(
-        {ErrorKind::Blocked, "diverged", "run howdahctl reinit PROJECT pg3", {}});
+        {ErrorKind::Blocked, "diverged", advise("run %1", {taskCommand(TaskId::Reinit, "PROJECT %1", "pg3")}), {}});
     card->findChild<QPushButton *>()->click();
     ASSERT_TRUE(waitUntil([&] { return window_.findChild<ui::ReinitializeDialog *>() != nullptr; }));
     EXPECT_EQ(window_.findChild<ui::MonitorPage *>()->selected(), "pg3");
