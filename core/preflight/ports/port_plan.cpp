@@ -47,6 +47,23 @@ void addBucket(const Project &project, const ClusterFacts &facts, PortPlan &plan
     }
 }
 
+void addOtherSite(const Project &project, const ClusterFacts &facts, PortPlan &plan)
+{
+    for (const Host *source : project.withRole(Role::Postgres)) {
+        for (const Host &target : project.peerSite.hosts) {
+            if (!target.has(Role::Postgres) || !facts.contains(source->name))
+                continue;
+            for (const PortUser user : {PortUser::Postgres, PortUser::PatroniRest})
+                plan.probes.push_back({source->name,
+                                       target.name,
+                                       target.address,
+                                       servicePort(user).number.read(project),
+                                       name(user),
+                                       {}});
+        }
+    }
+}
+
 } // namespace
 
 PortPlan planPortProbes(const Project &project, const ClusterFacts &facts, const QString &seed)
@@ -61,6 +78,7 @@ PortPlan planPortProbes(const Project &project, const ClusterFacts &facts, const
             plan.tokens.insert(host.name, token);
     }
     addBucket(project, facts, plan);
+    addOtherSite(project, facts, plan);
     return plan;
 }
 

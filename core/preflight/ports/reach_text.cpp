@@ -129,8 +129,17 @@ PreflightItem itemOf(const Project &project, const Group &group)
 std::vector<PreflightItem> describeReach(const Project &project, const std::vector<PortResult> &results)
 {
     std::vector<PreflightItem> items;
-    for (const Group &group : grouped(results))
-        items.push_back(itemOf(project, group));
+    for (const Group &group : grouped(results)) {
+        PreflightItem &item = items.emplace_back(itemOf(project, group));
+        // A site must be deployable while the other one is down, or does not admit it yet.
+        if (item.verdict != Verdict::Problem || std::ranges::count(project.peerSite.hosts, item.peer, &Host::name) == 0)
+            continue;
+        item.verdict = Verdict::Warning;
+        if (group.reach != Reach::NoName)
+            item.hint = PreflightText::tr("check that %1 is running, and allow TCP port %2 between the sites in both "
+                                          "directions; the firewalls that Howdah manages are opened when it updates %3")
+                            .arg(item.peer, group.ports.join(QStringLiteral(", ")), project.peerSite.cluster);
+    }
     return items;
 }
 

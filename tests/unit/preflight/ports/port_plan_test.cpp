@@ -44,6 +44,23 @@ TEST(PortPlan, EveryConnectionOfTheCluster)
     EXPECT_NE(plan.tokens.value(QStringLiteral("pg1")), plan.tokens.value(QStringLiteral("pg2")));
 }
 
+TEST(PortPlan, MembersReachTheOtherSiteAndAFailureIsAWarning)
+{
+    World world;
+    world.project.peerSite = {"east",
+                              "id",
+                              {Host{"e1", "10.2.0.11", {}, {Role::Postgres}, {}, {}, {}},
+                               Host{"e2", "10.2.0.12", {}, {Role::Haproxy}, {}, {}, {}}}};
+    const PortPlan plan = planPortProbes(world.project, world.facts, QStringLiteral("seed"));
+    EXPECT_EQ(pairs(plan, "pg1").filter("e1:"), (QStringList{"e1:5432", "e1:8008"}));
+    EXPECT_EQ(pairs(plan, "pg1").filter("e2:") + pairs(plan, "lb1").filter("e1:"), QStringList());
+    const auto items =
+        describeReach(world.project, {{plan.probes.back(), Reach::Dropped, {}}, {probe, Reach::Dropped, {}}});
+    ASSERT_EQ(items.size(), 2U);
+    EXPECT_EQ(items[0].verdict, Verdict::Warning);
+    EXPECT_EQ(items[1].verdict, Verdict::Problem);
+}
+
 TEST(PortPlan, MonitorHostsReachTheMetricsPorts)
 {
     World world;

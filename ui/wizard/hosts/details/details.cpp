@@ -17,8 +17,9 @@ struct Tr {
 QString verdictOn(const ReachCell &cell)
 {
     const int all = static_cast<int>(cell.ports.size());
-    const int closed = static_cast<int>(std::count_if(
-        cell.ports.begin(), cell.ports.end(), [](const ReachPort &port) { return port.state == State::Problem; }));
+    const int closed = static_cast<int>(std::count_if(cell.ports.begin(), cell.ports.end(), [](const ReachPort &port) {
+        return port.state == State::Problem || port.state == State::Warning;
+    }));
     switch (cell.kind) {
     case ReachKind::Self: return Tr::tr("the same host");
     case ReachKind::NotNeeded: return Tr::tr("no connection is needed");
@@ -42,6 +43,9 @@ QString needOf(const Workspace &workspace, const ReachEnd &from, const ReachEnd 
         return Tr::tr("Howdah connects to the hosts only over SSH.");
     if (to.kind == ReachEnd::Kind::Outside)
         return Tr::tr("Every database host sends WAL and backups to this repository.");
+    if (to.kind == ReachEnd::Kind::OtherSite)
+        return Tr::tr("The standby site streams WAL from the primary site, and each queries the other’s Patroni. "
+                      "Only this direction is tested.");
     if (source == nullptr || target == nullptr)
         return {};
     if (source->has(Role::Haproxy) && target->has(Role::Postgres))
@@ -106,13 +110,16 @@ Details reachDetails(const Workspace &workspace, const ReachEnd &from, const Rea
     details.ports = cell.ports;
     const QString peer = to.kind == ReachEnd::Kind::Outside ? QString() : to.name;
     for (const PreflightItem &item : workspace.knowledge.items()) {
-        const bool concerns = item.check == QLatin1String("reach") && item.host == from.name && item.peer == peer;
-        if (concerns && (item.verdict == Verdict::Problem || item.verdict == Verdict::NotChecked)) {
-            details.items.push_back({item.verdict == Verdict::Problem ? State::Problem : State::Unknown,
-                                     sentence(project, item.text),
-                                     sentence(project, item.hint),
-                                     {}});
-        }
+        const bool isTarget = to.kind == ReachEnd::Kind::OtherSite
+                                  ? std::ranges::count(project.peerSite.hosts, item.peer, &Host::name) > 0
+                                  : item.peer == peer;
+        if (item.check != u"reach" || item.host != from.name || !isTarget || item.verdict == Verdict::Ok)
+            continue;
+        const State shut = item.verdict == Verdict::Problem ? State::Problem : State::Warning;
+        details.items.push_back({item.verdict == Verdict::NotChecked ? State::Unknown : shut,
+                                 sentence(project, item.text),
+                                 sentence(project, item.hint),
+                                 {}});
     }
     for (const ReachPort &port : cell.ports) {
         if (from.kind == ReachEnd::Kind::ThisComputer && port.state == State::Problem) {

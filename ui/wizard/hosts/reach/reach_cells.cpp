@@ -123,8 +123,33 @@ ReachCell judged(std::vector<ReachPort> ports)
     const bool none = std::all_of(cell.ports.begin(), cell.ports.end(),
                                   [](const ReachPort &port) { return port.state == State::Waiting; });
     cell.kind = none ? ReachKind::NotTested : ReachKind::Tested;
-    cell.state = none ? State::Waiting : has(State::Problem) ? State::Problem : all ? State::Ok : State::Unknown;
+    cell.state = none ? State::Waiting : all ? State::Ok : State::Unknown;
+    for (const State state : {State::Warning, State::Problem})
+        cell.state = has(state) ? state : cell.state;
     return cell;
+}
+
+/// A blocked port is not a problem yet: updating the other site opens its firewalls.
+std::vector<ReachPort> portsOfOtherSite(const Project &project, const HostKnowledge &knowledge, const ReachEnd &from)
+{
+    std::vector<ReachPort> all;
+    for (const Host &host : project.peerSite.hosts) {
+        if (!host.has(Role::Postgres))
+            continue;
+        std::vector<ReachPort> ports;
+        for (const PortUser user : {PortUser::Postgres, PortUser::PatroniRest})
+            ports.push_back({servicePort(user).number.read(project),
+                             QStringLiteral("%1 (%2)").arg(name(user), host.name),
+                             State::Waiting,
+                             Tr::tr("not tested"),
+                             {}});
+        fillIn(knowledge, from, {ReachEnd::Kind::Host, host.name, {}}, ports);
+        for (ReachPort &port : ports) {
+            port.state = port.state == State::Problem ? State::Warning : port.state;
+            all.push_back(port);
+        }
+    }
+    return all;
 }
 
 QString columnName(const Repository &repository)
@@ -160,6 +185,8 @@ std::vector<ReachEnd> reachTargets(const Project &project)
         if (!project.hosts.empty() && !store.protocol.isEmpty())
             ends.push_back({ReachEnd::Kind::Outside, columnName(repository), store.host});
     }
+    if (!project.hosts.empty() && !project.peerSite.cluster.isEmpty())
+        ends.push_back({ReachEnd::Kind::OtherSite, project.peerSite.cluster, {}});
     return ends;
 }
 
@@ -168,12 +195,14 @@ ReachCell reachCell(const Project &project, const HostKnowledge &knowledge, cons
     const Host *source = project.findHost(from.name);
     const Host *target = project.findHost(to.name);
     if (from.kind == ReachEnd::Kind::ThisComputer) {
-        if (to.kind == ReachEnd::Kind::Outside || target == nullptr)
+        if (to.kind != ReachEnd::Kind::Host || target == nullptr)
             return {};
         return judged({loginPort(project, knowledge, *target)});
     }
     if (source == nullptr)
         return {};
+    if (to.kind == ReachEnd::Kind::OtherSite)
+        return source->has(Role::Postgres) ? judged(portsOfOtherSite(project, knowledge, from)) : ReachCell();
     std::vector<ReachPort> ports;
     if (to.kind == ReachEnd::Kind::Outside) {
         for (const Repository &repository : repositoriesOf(project)) {

@@ -34,7 +34,7 @@ struct ReachCell {
 
 /// An end of a connection.
 struct ReachEnd {
-    enum class Kind { ThisComputer, Host, Outside };
+    enum class Kind { ThisComputer, Host, Outside, OtherSite };
     Kind kind = Kind::Host;
     QString name;    ///< of the host; for an outside service how it is called: "S3"
     QString address; ///< of an outside service

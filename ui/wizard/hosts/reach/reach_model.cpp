@@ -16,6 +16,8 @@ QString countOf(const ReachCell &cell)
 
 QString titleOf(const ReachEnd &end)
 {
+    if (end.kind == ReachEnd::Kind::OtherSite)
+        return ReachModel::tr("Site %1").arg(end.name);
     return end.kind == ReachEnd::Kind::Outside ? ReachModel::tr("%1 repository").arg(end.name) : end.name;
 }
 
