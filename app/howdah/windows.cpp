@@ -33,15 +33,11 @@ ui::MainWindow *Windows::show(const QString &path, const QString &step)
         ui::MainWindow *other = show({});
         import ? other->importProject() : other->begin(ui::suggestedProject());
     });
-    connect(window, &ui::MainWindow::siteWanted, this,
-            [this](const QString &file, const Project &project, const QString &secretsFile) {
-                ui::Access access = access_;
-                access.secretsFile = secretsFile;
-                Windows *site = secretsFile.isEmpty() ? this : new Windows(access, this);
-                ui::MainWindow *other = site->show(file);
-                if (file.isEmpty())
-                    other->begin(project);
-            });
+    connect(window, &ui::MainWindow::siteWanted, this, [this](const QString &file, const QString &secretsFile) {
+        ui::Access access = access_;
+        access.secretsFile = secretsFile;
+        (secretsFile.isEmpty() ? this : new Windows(access, this))->show(file);
+    });
     connect(window, &ui::MainWindow::preferencesChanged, this, [] { ui::applyTheme(ui::Preferences::stored().theme); });
     connect(window, &ui::MainWindow::labReady, this,
             [this, window](const QString &project, const QString &secrets, const QString &knownHosts) {

@@ -58,8 +58,8 @@ public:
 Q_SIGNALS:
     void windowWanted(const QString &path);     ///< a second project
     void newProjectWanted(bool import = false); ///< another window for a project that is to be begun, or imported
-    /// A window for the other site: for its file, or without one for `project`. `secretsFile` is empty for the usual store.
-    void siteWanted(const QString &path, const howdah::Project &project, const QString &secretsFile);
+    /// A window for the other site. `secretsFile` is empty for the usual store.
+    void siteWanted(const QString &path, const QString &secretsFile);
     /// The local lab is up: its project is to be opened with the access that only this computer has.
     void labReady(const QString &project, const QString &secrets, const QString &knownHosts);
     void preferencesChanged(); ///< of the whole program

@@ -12,6 +12,7 @@
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/new_logins.h"
 #include "ui/window/flows/restart_flow.h"
+#include "ui/window/flows/site_flow.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/wizard/setup_view.h"
@@ -87,7 +88,8 @@ void MainWindow::applyChanges()
 void MainWindow::deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart)
 {
     saveBeforeDeploy([this, compared, consent, restart] {
-        flow_->deploy(compared, consent);
+        if (!sites_->updatePrimaryFirst(*compared, consent))
+            flow_->deploy(compared, consent);
         if (restart && workspace_->deployment.isRunning())
             restart_->restartAfterDeployment();
     });

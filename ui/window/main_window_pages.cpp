@@ -12,6 +12,7 @@
 #include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/site_flow.h"
+#include "ui/window/flows/standby_guide.h"
 #include "ui/window/flows/start_flow.h"
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/main_menu.h"
@@ -31,7 +32,6 @@
 #include "ui/wizard/setup_view.h"
 
 #include <QAction>
-#include <QDir>
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -164,14 +164,10 @@ void MainWindow::connectRuns()
     sites_ = new SiteFlow(*workspace_, recent_, menu_->sites(), this);
     connect(sites_, &SiteFlow::refused, notices_, &NoticeArea::showError);
     connect(sites_, &SiteFlow::reviewWanted, this, [this] { goTo(Step::Review); });
-    connect(sites_, &SiteFlow::otherSiteWanted, this, [this](const QString &path) {
-        Q_EMIT siteWanted(path, {}, secretsFileOfSite(path, workspace_->access().secretsFile));
-    });
-    connect(sites_, &SiteFlow::standbyWanted, this, [this](const Project &standby) {
-        const QString beside =
-            QFileInfo(workspace_->document.path()).dir().filePath(standby.cluster + QStringLiteral(".howdah"));
-        Q_EMIT siteWanted({}, standby, secretsFileOfSite(beside, workspace_->access().secretsFile));
-    });
+    connect(sites_, &SiteFlow::windowWanted, this, &MainWindow::siteWanted);
+    notices_->addCard(sites_->guide());
+    connect(sites_->guide(), &StandbyGuide::deploymentWanted, flow_, &DeployFlow::deploy);
+    connect(sites_->guide(), &StandbyGuide::stepsCopied, setup_, &SetupView::skipSteps);
 }
 
 /// The file must describe what is on the hosts: Monitor and every later deployment rely on it.

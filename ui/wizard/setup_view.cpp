@@ -47,6 +47,11 @@ private:
     Qt::Edge edge_;
 };
 
+Step stepBefore(Step step)
+{
+    return static_cast<Step>(static_cast<int>(step) - 1);
+}
+
 Step stepAfter(Step step)
 {
     return static_cast<Step>(static_cast<int>(step) + 1);
@@ -122,8 +127,8 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
 
     connect(rail_, &StepRail::stepChosen, this, &SetupView::goTo);
     connect(show_, &QPushButton::clicked, this, [this] { showField(QString(faultyField_)); });
-    connect(back_, &QPushButton::clicked, this, [this] { goTo(static_cast<Step>(static_cast<int>(step_) - 1)); });
-    connect(next_, &QPushButton::clicked, this, [this] { goTo(stepAfter(step_)); });
+    connect(back_, &QPushButton::clicked, this, [this] { goTo(unskipped(stepBefore(step_), -1)); });
+    connect(next_, &QPushButton::clicked, this, [this] { goTo(unskipped(stepAfter(step_), 1)); });
     connect(&workspace, &Workspace::wasReset, this, &SetupView::resetVisited);
     followStatus(workspace, this, [this] { update(); });
     rail_->setStep(step_);
@@ -131,8 +136,25 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     resetVisited();
 }
 
+void SetupView::skipSteps(const QList<Step> &steps)
+{
+    skipped_ = steps;
+    visited_ = {}; // the other steps have yet to be filled in
+    visited_.add(Step::Hosts);
+    rail_->setVisited(visited_);
+    update();
+}
+
+Step SetupView::unskipped(Step step, int direction) const
+{
+    while (skipped_.contains(step))
+        step = direction > 0 ? stepAfter(step) : stepBefore(step);
+    return step;
+}
+
 void SetupView::resetVisited()
 {
+    skipped_.clear();
     // An opened, imported or recovered project was filled in before.
     const ProjectDocument &document = workspace_.document;
     visited_ = document.path().isEmpty() && !document.isModified() ? VisitedSteps() : VisitedSteps::all();
@@ -238,9 +260,9 @@ void SetupView::update()
     show_->setVisible(status.state == State::Problem && !faultyField_.isEmpty() && step_ != Step::Review);
     const bool first = step_ == Step::Hosts;
     back_->setEnabled(!first);
-    back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(static_cast<Step>(static_cast<int>(step_) - 1))));
+    back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(unskipped(stepBefore(step_), -1))));
     next_->setVisible(!footerButtons_.contains(step_) && step_ != Step::Deploy);
-    next_->setText(tr("&Next: %1").arg(title(stepAfter(step_))));
+    next_->setText(tr("&Next: %1").arg(title(unskipped(stepAfter(step_), 1))));
     for (auto it = footerButtons_.cbegin(); it != footerButtons_.cend(); ++it)
         it.value()->setVisible(it.key() == step_);
 }

@@ -27,6 +27,8 @@ public:
     /// At the footer's right while its step is shown: Deploy… on Review.
     void setFooterButton(Step step, QPushButton *button);
     void goTo(Step step);
+    /// Next and Back pass over them, until another project is opened. They must lie between Hosts and Review.
+    void skipSteps(const QList<Step> &steps);
     void showField(const QString &field); ///< by its key in the project file
     [[nodiscard]] Step step() const { return step_; }
     [[nodiscard]] QWidget *page(Step step) const { return pages_.value(step); }
@@ -41,6 +43,7 @@ protected:
     void changeEvent(QEvent *event) override;
 
 private:
+    [[nodiscard]] Step unskipped(Step step, int direction) const;
     void resetVisited();
     void sizeButtons();
     void update();
@@ -48,6 +51,7 @@ private:
     Workspace &workspace_;
     Step step_ = Step::Hosts;
     VisitedSteps visited_;
+    QList<Step> skipped_;
     QMap<Step, QWidget *> pages_;
     QMap<Step, QPushButton *> footerButtons_;
     StepRail *rail_;

@@ -6,6 +6,7 @@
 #include "core/plan/site/site_digests.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/file/project_file.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
 #include "core/project/validation.h"
@@ -13,6 +14,8 @@
 #include "core/secrets/unknown_secrets.h"
 #include "core/workflow/site/site_view.h"
 #include "core/workflow/workflow_text.h"
+
+#include <algorithm>
 
 namespace howdah {
 
@@ -98,6 +101,37 @@ Result<> describeSiteTo(SiteFiles &reader, const SiteFiles &site)
                 WorkflowText::tr("Correct the project; nothing was changed."), problems.join(u'\n'));
 }
 
+/// Leaves out what belongs to the primary's hosts, its CA and the origin of its data.
+Project standbyProjectLike(const Project &primary, const QString &cluster)
+{
+    Project standby = primary;
+    standby.id = newProject().id;
+    standby.cluster = cluster;
+    standby.hosts.clear();
+    for (const Host &host : primary.hosts) {
+        Host &own = standby.hosts.emplace_back();
+        own.name = host.name + QStringLiteral("-b");
+        own.roles = host.roles;
+    }
+    standby.disks.allowWipe.clear();
+    standby.postgres.firstLeader.clear();
+    standby.postgres.stopOtherServers.clear();
+    standby.backup.startFromBackup = false;
+    standby.backup.startFromRepository = 1;
+    standby.backup.startFrom = {};
+    standby.backup.source = {};
+    standby.backup.test.host.clear();
+    standby.haproxy.readFallback = true;
+    standby.haproxy.virtualIp.clear();
+    standby.haproxy.virtualRouterId = 0;
+    standby.security = {};
+    standby.security.firewall = primary.security.firewall;
+    standby.monitoring.hosts.clear();
+    standby.monitoring.heartbeat = false; // one site's calls would hide an outage of the other
+    standby.peerSite = asPeerSite(primary);
+    return withSharedSiteSettings(standby, primary);
+}
+
 } // namespace
 
 Result<Survey> surveySites(ClusterSession &session, const std::stop_token &stop)
@@ -179,19 +213,41 @@ Result<LinkedSites> linkSites(SiteFiles own, SiteFiles peer, const ClusterFacts 
                            : std::optional(deployed.ownDigest != wanted.own || deployed.peerDigest != wanted.peer)};
 }
 
-Project standbySiteTemplate(Project standby, const Project &primary)
+Result<LinkedSites> linkWithPeerFile(const SiteFiles &own, const QString &peerFile, SecretStore &peerStore,
+                                     ClusterSession::Options access, const std::stop_token &stop)
 {
-    standby.ssh = primary.ssh;
-    standby.os = primary.os;
-    standby.packages = primary.packages;
-    standby.disks = primary.disks;
-    standby.disks.allowWipe.clear();
-    standby.postgres.dataParent = primary.postgres.dataParent;
-    standby.postgres.walParent = primary.postgres.walParent;
-    standby.postgres.parameters = primary.postgres.parameters;
-    standby.haproxy.readFallback = true;
-    standby.peerSite = asPeerSite(primary);
-    return withSharedSiteSettings(standby, primary);
+    const Result<Project> project = loadProject(peerFile);
+    const Result<> matching = project ? requireMatchingSites(own.project, *project) : fail(project.error());
+    const Result<Secrets> secrets = matching ? peerStore.load(project->id) : fail(matching.error());
+    if (!secrets)
+        return fail(secrets.error());
+    access.peer = *project;
+    ClusterSession session(own.project, access);
+    const Result<Survey> found = surveySites(session, stop);
+    const bool isRotating = std::ranges::any_of(own.secrets.keys(), isReplacedValue);
+    Result<LinkedSites> linked =
+        found ? linkSites(own, {*project, *secrets}, found->facts, isRotating) : fail(found.error());
+    if (!linked || linked->peer.secrets == *secrets)
+        return linked;
+    const Result<> stored = peerStore.store(project->id, linked->peer.secrets);
+    return stored ? linked : fail(stored.error());
+}
+
+Result<SiteFiles> newStandbySite(const QString &cluster, SiteFiles primary, const ClusterFacts &facts)
+{
+    const Result<PlanInputs> inputs = readPlanInputs(primary.project, primary.secrets);
+    if (!inputs)
+        return fail(inputs.error());
+    SiteFiles standby;
+    // Without a leader in the facts, linkSites() completes the settings later.
+    static_cast<void>(prepareFirstLink(primary.project, standby.project, SiteView(primary.project, facts)));
+    standby = {standbyProjectLike(primary.project, cluster), secretsForPeer(primary.project, *inputs)};
+    for (const RequiredSecret &required : requiredSecrets(standby.project)) {
+        if (!required.generated && primary.secrets.contains(required.name))
+            standby.secrets.insert(required.name, primary.secrets.value(required.name));
+    }
+    copySharedSecrets(primary, standby);
+    return standby;
 }
 
 QStringList standbySiteCosts(const QString &primary)

@@ -27,8 +27,13 @@ struct LinkedSites {
 [[nodiscard]] Result<LinkedSites> linkSites(SiteFiles own, SiteFiles peer, const ClusterFacts &facts,
                                             bool beforeDeployment);
 
-/// A project for a new standby site, which lacks only hosts, disks and a repository.
-[[nodiscard]] Project standbySiteTemplate(Project standby, const Project &primary);
+/// Reads the other site's files, queries both sites, and links them. Stores the other site's secrets, but saves no project.
+[[nodiscard]] Result<LinkedSites> linkWithPeerFile(const SiteFiles &own, const QString &peerFile,
+                                                   SecretStore &peerStore, ClusterSession::Options access,
+                                                   const std::stop_token &stop);
+
+/// A standby site like the primary, which lacks only addresses and devices. `facts` of the primary may be empty.
+[[nodiscard]] Result<SiteFiles> newStandbySite(const QString &cluster, SiteFiles primary, const ClusterFacts &facts);
 
 /// What a second site costs, a sentence each.
 [[nodiscard]] QStringList standbySiteCosts(const QString &primary);

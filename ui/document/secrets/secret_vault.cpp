@@ -80,6 +80,8 @@ void SecretVault::begin(const QString &projectId)
 
 void SecretVault::forget()
 {
+    passphrase_ = {};
+    offered_ = {};
     secrets_.clear();
     entered_.clear();
     transform_ = {};
@@ -160,6 +162,7 @@ void SecretVault::unlock(const Secret &passphrase)
 {
     if (!store_ || work_.isRunning())
         return;
+    passphrase_ = passphrase;
     store_->setPassphrase(passphrase);
     retry();
 }
@@ -251,6 +254,10 @@ void SecretVault::write()
 
 void SecretVault::setStatus(Status status, const Error &error)
 {
+    if (status == Status::Refused && needs() != StoreNeed::Nothing && !offered_.isEmpty()) {
+        unlock(std::exchange(offered_, {}));
+        return;
+    }
     status_ = status;
     error_ = error;
     Q_EMIT statusChanged();

@@ -60,6 +60,10 @@ public:
     [[nodiscard]] StoreNeed needs() const { return store_ ? store_->needs() : StoreNeed::Nothing; }
     /// Answers needs() and tries again.
     void unlock(const Secret &passphrase);
+    /// The one that has unlocked the store; empty if there is none.
+    [[nodiscard]] Secret passphrase() const { return loaded_ ? passphrase_ : Secret(); }
+    /// Is tried once before a person is asked for this project's passphrase, also for a new file. Call it after open().
+    void offerPassphrase(const Secret &passphrase) { offered_ = passphrase; }
     /// The person does not want to be asked (now): what is in memory is used, nothing is stored. Ends with the next unlock() or retry().
     void goOnWithout();
     [[nodiscard]] bool isGoneWithout() const { return goneWithout_; }
@@ -78,6 +82,8 @@ private:
 
     std::shared_ptr<SecretStore> store_;
     QString projectId_;
+    Secret passphrase_;
+    Secret offered_;
     Secrets secrets_;
     Secrets entered_;     ///< by a person, and not stored yet
     Transform transform_; ///< not applied yet

@@ -38,9 +38,10 @@ QLineEdit *passphraseField(const QString &name)
 
 } // namespace
 
-VaultCard::VaultCard(SecretVault &vault, QWidget *parent)
+VaultCard::VaultCard(SecretVault &vault, QString requiredFor, QWidget *parent)
     : QWidget(parent),
       vault_(vault),
+      requiredFor_(std::move(requiredFor)),
       question_(new InlineQuestion(Tone::Accent)),
       fields_(new QWidget),
       passphrase_(passphraseField(tr("Passphrase"))),
@@ -72,7 +73,7 @@ VaultCard::VaultCard(SecretVault &vault, QWidget *parent)
 
 VaultCard::Case VaultCard::currentCase() const
 {
-    if (vault_.status() != SecretVault::Status::Refused || vault_.isGoneWithout())
+    if (vault_.status() != SecretVault::Status::Refused || (vault_.isGoneWithout() && requiredFor_.isEmpty()))
         return Case::None;
     if (vault_.error().kind != ErrorKind::Auth)
         return Case::Failed;
@@ -132,10 +133,14 @@ void VaultCard::say(Case which)
     switch (which) {
     case Case::Passphrase:
         question_->setHeadline(tried_ ? tr("Incorrect passphrase for the encrypted secrets file.")
-                                      : tr("Enter the passphrase to unlock this project’s secrets."));
+                               : requiredFor_.isEmpty()
+                                   ? tr("Enter the passphrase to unlock this project’s secrets.")
+                                   : tr("Enter the passphrase to unlock the secrets of %1.").arg(requiredFor_));
         question_->setDetail(tr("The secrets are encrypted in %1. Without them you can view the project, but not "
                                 "compare it with the hosts or deploy it.")
                                  .arg(vault_.storeName()));
+        if (!requiredFor_.isEmpty())
+            question_->setDetail({});
         go = tried_ ? tr("Try again") : tr("Unlock");
         break;
     case Case::NewPassphrase:
@@ -159,6 +164,7 @@ void VaultCard::say(Case which)
     question_->clearButtons();
     go_ = question_->addButton(go);
     without_ = question_->addButton(without);
+    without_->setVisible(requiredFor_.isEmpty());
     connect(go_, &QPushButton::clicked, this, &VaultCard::submit);
     connect(without_, &QPushButton::clicked, &vault_, &SecretVault::goOnWithout);
     setTabOrder(passphrase_, again_);

@@ -18,7 +18,8 @@ class VaultCard final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit VaultCard(SecretVault &vault, QWidget *parent = nullptr);
+    /// `requiredFor` names the cluster in a dialog that cannot continue without its secrets.
+    explicit VaultCard(SecretVault &vault, QString requiredFor = {}, QWidget *parent = nullptr);
 
 Q_SIGNALS:
     void wanted(); ///< it has appeared: a page may scroll to it and set the focus (its focus proxy is the field)
@@ -34,6 +35,7 @@ private:
     [[nodiscard]] Case currentCase() const;
 
     SecretVault &vault_;
+    const QString requiredFor_;
     InlineQuestion *question_;
     QWidget *fields_;
     QLineEdit *passphrase_;

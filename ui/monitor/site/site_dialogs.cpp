@@ -1,19 +1,18 @@
 #include "ui/monitor/site/site_dialogs.h"
 
-#include "core/plan/rotation.h"
 #include "core/project/file/project_file.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/validation.h"
 #include "core/record/local_origin.h"
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "core/workflow/site/site_workflows.h"
+#include "ui/document/secrets/vault_card.h"
 
 #include <QCheckBox>
 #include <QComboBox>
+#include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
-
-#include <algorithm>
 
 namespace howdah::ui {
 
@@ -21,67 +20,71 @@ namespace {
 
 constexpr QLatin1String sitePage("standby-site.md");
 
-/// Saves the other site's files.
-Result<LinkedSites> linkWithPeerFiles(const SiteFiles &own, const PeerFiles &peer, ClusterSession::Options access,
-                                      const std::stop_token &stop)
-{
-    const Result<Project> project = loadProject(peer.path);
-    const Result<> matching = project ? requireMatchingSites(own.project, *project) : fail(project.error());
-    const Result<Secrets> secrets = matching ? peer.store->load(project->id) : fail(matching.error());
-    if (!secrets)
-        return fail(secrets.error());
-    access.peer = *project;
-    ClusterSession session(own.project, access);
-    const Result<Survey> found = surveySites(session, stop);
-    const bool isRotating = std::ranges::any_of(own.secrets.keys(), isReplacedValue);
-    Result<LinkedSites> linked =
-        found ? linkSites(own, {*project, *secrets}, found->facts, isRotating) : fail(found.error());
-    if (!linked)
-        return linked;
-    Result<> saved =
-        linked->peer.secrets == *secrets ? Result<>() : peer.store->store(project->id, linked->peer.secrets);
-    if (saved && linked->peer.project != *project)
-        saved = saveProject(linked->peer.project, peer.path);
-    return saved ? linked : fail(saved.error());
-}
-
 } // namespace
 
 AddSiteDialog::AddSiteDialog(Workspace &workspace, QWidget *parent)
     : OperationFrame(
         workspace,
         {tr("Add standby site"), sitePage, tr("&Enter its hosts"),
-         tr("A standby site is a second cluster that follows this one and serves reads. Its project opens in "
-            "a new window, where you enter its hosts, its disks and a backup repository.")},
+         tr("A standby site is a second cluster that follows %1 and serves reads. It gets the settings and passwords "
+            "of "
+            "%1, and opens in a new window, where you enter its hosts and disks. No host is changed before you deploy.")
+             .arg(workspace.document.project().cluster)},
         parent),
       cluster_(new QLineEdit(workspace.document.project().cluster.left(32) + QStringLiteral("-standby")))
 {
     inputs()->addRow(tr("Cluster &name"), cluster_);
+    inputs()->addRow(new VaultCard(workspace.vault, workspace.document.project().cluster));
     connect(cluster_, &QLineEdit::textChanged, this, &AddSiteDialog::refresh);
+    connect(&workspace.vault, &SecretVault::statusChanged, this, &AddSiteDialog::refresh);
     refresh();
+}
+
+QString AddSiteDialog::path() const
+{
+    return QFileInfo(workspace().document.path()).dir().absoluteFilePath(cluster_->text() + QStringLiteral(".howdah"));
+}
+
+Result<SiteFiles> AddSiteDialog::standby() const
+{
+    return newStandbySite(cluster_->text(), {workspace().document.project(), workspace().vault.secrets()},
+                          workspace().monitor.facts());
 }
 
 void AddSiteDialog::refresh()
 {
-    const Project &primary = workspace().document.project();
-    Project standby = standbySiteTemplate(newProject(), primary);
-    standby.cluster = cluster_->text();
+    const QString &primary = workspace().document.project().cluster;
+    const Result<SiteFiles> files = standby();
     OperationPreview preview{OperationForecast{windowTitle(), {}, 1}};
-    preview.forecast->warn(standbySiteCosts(primary.cluster));
-    for (const Finding &finding : validate(standby)) {
+    preview.forecast->warn(standbySiteCosts(primary));
+    preview.facts.push_back({tr("Project file"), path()});
+    if (!workspace().vault.passphrase().isEmpty())
+        preview.facts.push_back({tr("Secrets"), tr("Its encrypted file gets the passphrase of %1").arg(primary)});
+    if (!files)
+        preview.refusal = files.error();
+    if (workspace().vault.status() != SecretVault::Status::Open)
+        preview.obstacle = tr("The secrets of %1 are needed.").arg(primary);
+    else if (QFileInfo::exists(path()))
+        preview.obstacle = tr("%1 already exists. Choose another name.").arg(QFileInfo(path()).fileName());
+    for (const Finding &finding : files ? validate(files->project) : std::vector<Finding>()) {
         if (finding.field == u"cluster" || finding.field == u"peer_site.cluster")
             preview.obstacle = finding.hint;
         else if (finding.field == u"peer_site.backup.type")
-            preview.refusal = howdah::refusal(
-                "no-repository", tr("cluster %1 has no backup repository").arg(primary.cluster), finding.hint);
+            preview.refusal =
+                howdah::refusal("no-repository", tr("cluster %1 has no backup repository").arg(primary), finding.hint);
     }
     showPreview(preview);
 }
 
 void AddSiteDialog::confirmed(const Consent &)
 {
-    Q_EMIT named(cluster_->text());
+    const Result<SiteFiles> files = standby();
+    if (const Result<> saved = files ? saveProject(files->project, path()) : fail(files.error()); !saved) {
+        showPreview({.refusal = saved.error()});
+        return;
+    }
     accept();
+    Q_EMIT created(path(), *files);
 }
 
 OperationFrame::Texts SiteRoleDialog::textsOf(Action action)
@@ -127,15 +130,30 @@ void SiteRoleDialog::replan()
     }
 }
 
-UpdateSitesDialog::UpdateSitesDialog(Workspace &workspace, PeerFiles peer, QWidget *parent)
-    : DeploymentDialog(workspace,
-                       {tr("Update both sites"), sitePage, tr("&Deploy %1").arg(peer.project.cluster),
-                        tr("Each project gets the other site’s hosts, CA and repositories, and the standby gets the "
-                           "users and passwords of the primary site. This deploys the other site; deploy this one from "
-                           "Review.")},
+OperationFrame::Texts UpdateSitesDialog::textsOf(const QString &own, const QString &peer, bool isFirstStep)
+{
+    if (isFirstStep)
+        return {tr("Update the primary site"), sitePage, tr("&Update %1, then deploy %2").arg(peer, own),
+                tr("%1 must admit the hosts of %2 before they can copy its data. These are the changes to %1.")
+                    .arg(peer, own)};
+    return {tr("Update both sites"), sitePage, tr("&Deploy %1").arg(peer),
+            tr("Each project gets the other site’s hosts, CA and repositories, and the standby gets the users and "
+               "passwords of the primary site. This deploys the other site; deploy this one from Review.")};
+}
+
+UpdateSitesDialog::UpdateSitesDialog(Workspace &workspace, PeerFiles peer, bool isFirstStep, QWidget *parent)
+    : DeploymentDialog(workspace, textsOf(workspace.document.project().cluster, peer.project.cluster, isFirstStep),
                        tr("%1 is up to date").arg(peer.project.cluster), parent),
-      peer_(std::move(peer))
-{}
+      peer_(std::move(peer)),
+      isFirstStep_(isFirstStep)
+{
+    if (isFirstStep)
+        setWindowTitle(tr("Update the primary site") + QStringLiteral(": ") + peer_.project.cluster);
+    peerVault_.setStore(peer_.store);
+    inputs()->addRow(new VaultCard(workspace.vault, workspace.document.project().cluster));
+    inputs()->addRow(new VaultCard(peerVault_, peer_.project.cluster));
+    connect(&peerVault_, &SecretVault::statusChanged, this, &UpdateSitesDialog::replan, Qt::QueuedConnection);
+}
 
 std::shared_ptr<Workflow> UpdateSitesDialog::makeWorkflow() const
 {
@@ -144,13 +162,24 @@ std::shared_ptr<Workflow> UpdateSitesDialog::makeWorkflow() const
 
 void UpdateSitesDialog::replan()
 {
-    if (linking_.isRunning() || workspace().vault.status() != SecretVault::Status::Open)
+    const SecretVault &vault = workspace().vault;
+    if (!isVisible() || linking_.isRunning() || vault.status() != SecretVault::Status::Open)
         return;
+    if (peerVault_.status() == SecretVault::Status::Closed) {
+        peerVault_.open(peer_.project.id);
+        peerVault_.offerPassphrase(peer_.passphrase.isEmpty() ? vault.passphrase() : peer_.passphrase);
+    }
+    if (peerVault_.status() != SecretVault::Status::Open) {
+        refresh();
+        return;
+    }
     error_.reset();
     const SiteFiles own{workspace().document.project(), workspace().completedSecrets()};
     const ClusterSession::Options access{workspace().access().connect, workspace().access().knownHostsFile};
     linking_.start(
-        [own, peer = peer_, access](const std::stop_token &stop) { return linkWithPeerFiles(own, peer, access, stop); },
+        [own, peer = peer_, access](const std::stop_token &stop) {
+            return linkWithPeerFile(own, peer.path, *peer.store, access, stop);
+        },
         [this](const Result<LinkedSites> &linked) { applyLink(linked); });
     setPlan(std::nullopt);
 }
@@ -174,11 +203,33 @@ void UpdateSitesDialog::applyLink(const Result<LinkedSites> &linked)
         });
 }
 
+Result<> UpdateSitesDialog::savePeer()
+{
+    Result<> saved = loadProject(peer_.path) == peer_.project ? Result<>() : saveProject(peer_.project, peer_.path);
+    if (saved)
+        Q_EMIT peerSaved();
+    return saved;
+}
+
+void UpdateSitesDialog::planned(ComparedPlan plan)
+{
+    const bool isUpToDate = plan.isComplete() && plan.plan.isEmpty() && plan.plan.blocked.empty();
+    setPlan(std::move(plan));
+    if (const Result<> saved = isUpToDate ? savePeer() : Result<>(); !saved) {
+        error_ = saved.error();
+    } else if (isUpToDate && isFirstStep_) {
+        accept();
+        Q_EMIT updating(nullptr);
+    }
+}
+
 void UpdateSitesDialog::describe(OperationPreview &preview)
 {
     DeploymentDialog::describe(preview);
     if (linking_.isRunning())
         preview.status = tr("Querying both sites…");
+    else if (peerVault_.status() == SecretVault::Status::Busy)
+        preview.status = tr("Reading the secrets of %1…").arg(peer_.project.cluster);
     if (error_)
         preview.refusal = error_;
 }
@@ -186,7 +237,13 @@ void UpdateSitesDialog::describe(OperationPreview &preview)
 Run *UpdateSitesDialog::start(ComparedPlan plan, const Consent &consent)
 {
     plan.forecast.title = tr("Deployment of %1").arg(peer_.project.cluster);
-    return &OperationRun::launch(workspace(), std::move(plan), consent);
+    if (const Result<> saved = savePeer(); !saved) {
+        Q_EMIT failed(saved.error());
+        return nullptr;
+    }
+    Run *run = &OperationRun::launch(workspace(), std::move(plan), consent);
+    Q_EMIT updating(run);
+    return isFirstStep_ ? nullptr : run; // the wizard stays on the screen
 }
 
 std::function<Result<PlanInputs>()> UpdateSitesDialog::planInputs() const

@@ -12,10 +12,11 @@ namespace howdah::ui {
 struct PeerFiles {
     QString path;
     Project project;
-    std::shared_ptr<SecretStore> store;
+    std::shared_ptr<SecretStore> store; ///< not shared with a window, because a store serves one project at a time
+    Secret passphrase{};                ///< of a window that has unlocked these secrets
 };
 
-/// Asks for the name of a new standby site, and states what it costs.
+/// Asks for the name of a new standby site, states what it costs, and saves its project next to this one.
 class AddSiteDialog final : public OperationFrame {
     Q_OBJECT
 
@@ -23,9 +24,11 @@ public:
     AddSiteDialog(Workspace &workspace, QWidget *parent);
 
 Q_SIGNALS:
-    void named(const QString &cluster);
+    void created(const QString &path, const howdah::SiteFiles &standby); ///< its secrets are not stored yet
 
 private:
+    [[nodiscard]] QString path() const;
+    [[nodiscard]] Result<SiteFiles> standby() const;
     void refresh();
     void confirmed(const Consent &consent) override;
 
@@ -52,23 +55,36 @@ private:
     QCheckBox *overwrite_ = nullptr;
 };
 
-/// Updates the files of both sites from each other, and previews the deployment of the other site.
+/// Updates the files of both sites from each other, and previews the deployment of the other site. That site's project is saved only when
+/// the user confirms, or when its hosts need no change.
 class UpdateSitesDialog final : public DeploymentDialog {
     Q_OBJECT
 
 public:
-    UpdateSitesDialog(Workspace &workspace, PeerFiles peer, QWidget *parent);
+    /// With `isFirstStep`, the deployment of this new standby site follows, and the dialog closes if there is nothing to do.
+    UpdateSitesDialog(Workspace &workspace, PeerFiles peer, bool isFirstStep, QWidget *parent);
     [[nodiscard]] std::shared_ptr<Workflow> makeWorkflow() const override;
     void replan() override;
 
+Q_SIGNALS:
+    void peerSaved();
+    void failed(const howdah::Error &why); ///< after the dialog has closed
+    /// The dialog closes. Null if the other site needed no change.
+    void updating(howdah::ui::Run *run);
+
 private:
+    [[nodiscard]] static Texts textsOf(const QString &own, const QString &peer, bool isFirstStep);
     void applyLink(const Result<LinkedSites> &linked);
+    [[nodiscard]] Result<> savePeer();
+    void planned(ComparedPlan plan) override;
     void describe(OperationPreview &preview) override;
     Run *start(ComparedPlan plan, const Consent &consent) override;
     [[nodiscard]] std::function<Result<PlanInputs>()> planInputs() const override;
     [[nodiscard]] const Project &project() const override { return peer_.project; }
 
     PeerFiles peer_;
+    const bool isFirstStep_;
+    SecretVault peerVault_; ///< unlocks the other site's store
     std::optional<Error> error_;
     Background linking_; // last: its thread ends first
 };

@@ -3,26 +3,26 @@
 #include "core/plan/site/site_recipe.h"
 #include "core/project/file/project_file.h"
 #include "core/project/site/peer_site.h"
-#include "core/project/suggested_settings.h"
+#include "core/secrets/chosen_secret_store.h"
 #include "core/secrets/file_secret_store.h"
 #include "core/workflow/site/site_workflows.h"
 #include "ui/document/files/recent_projects.h"
+#include "ui/window/flows/standby_guide.h"
 
+#include <QApplication>
 #include <QFileDialog>
 #include <QMenu>
 
+#include <algorithm>
+
 namespace howdah::ui {
 
-QString secretsFileOfSite(const QString &project, const QString &ownSecretsFile)
-{
-    const QFileInfo file(project);
-    return ownSecretsFile.isEmpty()
-               ? QString()
-               : file.dir().filePath(file.completeBaseName() + u'.' + QFileInfo(ownSecretsFile).suffix());
-}
-
 SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QWidget *window)
-    : QObject(window), workspace_(workspace), recent_(recent), window_(window)
+    : QObject(window),
+      workspace_(workspace),
+      recent_(recent),
+      window_(window),
+      guide_(new StandbyGuide(workspace, window))
 {
     using enum SiteRoleDialog::Action;
     const auto offer = [&](const char *command, const QString &text, const std::function<void()> &task) {
@@ -31,7 +31,7 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
     };
     offer("site add", tr("&Add standby site…"), [this] { addStandby(); });
     offer("open", tr("&Open the other site"),
-          [this] { withPeer([this](const PeerFiles &peer) { Q_EMIT otherSiteWanted(peer.path); }); });
+          [this] { withPeer([this](const PeerFiles &peer) { openSite(peer.path); }); });
     offer("deploy --peer", tr("&Update both sites…"),
           [this] { withPeer([this](const PeerFiles &peer) { updateBoth(peer); }); });
     menu.addSeparator();
@@ -51,6 +51,12 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
     connect(&workspace.document, &ProjectDocument::changed, this, &SiteFlow::updateActions);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &SiteFlow::updateActions);
     connect(&workspace.deployment, &Deployment::finished, this, &SiteFlow::offerUpdate, Qt::QueuedConnection);
+    connect(&workspace, &Workspace::wasReset, this, [this] {
+        if (const SiteFlow *other = flowOf(workspace_.document.project().peerSite.id))
+            workspace_.vault.offerPassphrase(other->workspace_.vault.passphrase());
+    });
+    connect(guide_, &StandbyGuide::standbyWanted, this, &SiteFlow::openSite);
+    connect(guide_, &StandbyGuide::reviewWanted, this, &SiteFlow::reviewWanted);
     updateActions();
 }
 
@@ -86,32 +92,63 @@ void SiteFlow::updateActions()
 
 void SiteFlow::addStandby()
 {
+    if (workspace_.document.path().isEmpty()) {
+        Q_EMIT refused(
+            {ErrorKind::Usage, tr("This project has no file yet"), tr("Save it, then add the standby site."), {}});
+        return;
+    }
     auto *dialog = new AddSiteDialog(workspace_, window_);
-    dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &AddSiteDialog::named, this, [this](const QString &cluster) {
-        const Project &primary = workspace_.document.project();
-        Project standby = standbySiteTemplate(projectWithSuggestedSettings(), primary);
-        standby.cluster = cluster;
-        for (const Host &host : primary.hosts) {
-            Host &own = standby.hosts.emplace_back();
-            own.name = host.name + QStringLiteral("-b");
-            own.roles = host.roles;
-        }
-        Q_EMIT standbyWanted(standby);
+    connect(dialog, &AddSiteDialog::created, this, [this](const QString &path, const SiteFiles &standby) {
+        guide_->rememberStandby(path);
+        openSite(path);
+        if (SiteFlow *other = flowOf(standby.project.id))
+            other->workspace_.vault.set(standby.secrets);
     });
     dialog->open();
+}
+
+SiteFlow *SiteFlow::flowOf(const QString &projectId)
+{
+    for (const QWidget *window : QApplication::topLevelWidgets()) {
+        auto *flow = window->findChild<SiteFlow *>({}, Qt::FindDirectChildrenOnly);
+        if (flow != nullptr && !projectId.isEmpty() && flow->workspace_.document.project().id == projectId)
+            return flow;
+    }
+    return nullptr;
+}
+
+QString SiteFlow::secretsFileOf(const QString &path) const
+{
+    const QString &own = workspace_.access().secretsFile;
+    const QFileInfo file(path);
+    return own.isEmpty() ? QString() : file.dir().filePath(file.completeBaseName() + u'.' + QFileInfo(own).suffix());
+}
+
+void SiteFlow::openSite(const QString &path)
+{
+    const Result<Project> project = loadProject(path, Purpose::Tend);
+    if (const SiteFlow *other = project ? flowOf(project->id) : nullptr) {
+        other->window_->raise();
+        other->window_->activateWindow();
+    } else {
+        Q_EMIT windowWanted(path, secretsFileOf(path));
+    }
 }
 
 void SiteFlow::withPeer(const std::function<void(const PeerFiles &)> &then)
 {
     const auto filesOf = [this](const QString &path, const Project &project) {
-        const QString secrets = secretsFileOfSite(path, workspace_.access().secretsFile);
+        const SiteFlow *other = flowOf(project.id);
+        const QString secrets = other == nullptr ? secretsFileOf(path) : other->workspace_.access().secretsFile;
         return PeerFiles{path, project,
-                         secrets.isEmpty() ? workspace_.vault.store() : std::make_shared<FileSecretStore>(secrets)};
+                         secrets.isEmpty() ? makeSecretStore() : std::make_shared<FileSecretStore>(secrets),
+                         other == nullptr ? Secret() : other->workspace_.vault.passphrase()};
     };
     const PeerSite peer = workspace_.document.project().peerSite;
     const QDir folder = QFileInfo(workspace_.document.path()).dir();
     QStringList paths;
+    if (const SiteFlow *other = flowOf(peer.id))
+        paths << other->workspace_.document.path();
     for (const QString &name : folder.entryList({QStringLiteral("*.howdah")}, QDir::Files))
         paths << folder.absoluteFilePath(name);
     for (const RecentProject &known : recent_.all())
@@ -154,7 +191,7 @@ void SiteFlow::rebuild(const PeerFiles &peer)
 {
     const SiteStatus site = workspace_.monitor.status().site.value_or(SiteStatus());
     if (site.role == SiteRole::Primary && (site.isAlone || site.peerRole == SiteRole::Standby)) {
-        Q_EMIT otherSiteWanted(peer.path); // it is the one to rebuild
+        openSite(peer.path); // it is the one to rebuild
         return;
     }
     auto *dialog = new SiteRoleDialog(workspace_, SiteRoleDialog::Action::Rejoin, peer.project, window_);
@@ -171,9 +208,43 @@ void SiteFlow::rebuild(const PeerFiles &peer)
     show(dialog);
 }
 
+UpdateSitesDialog *SiteFlow::updateDialog(const PeerFiles &peer, bool isFirstStep)
+{
+    auto *dialog = new UpdateSitesDialog(workspace_, peer, isFirstStep, window_);
+    connect(dialog, &UpdateSitesDialog::failed, this, &SiteFlow::refused);
+    connect(dialog, &UpdateSitesDialog::peerSaved, this, [id = peer.project.id, path = peer.path] {
+        SiteFlow *other = flowOf(id);
+        if (other == nullptr)
+            return;
+        // A window with unsaved changes asks what to do about the file.
+        ProjectDocument &document = other->workspace_.document;
+        if (const Result<Project> saved = loadProject(path);
+            saved && document.path() == path && !document.isModified() && *saved != document.project())
+            document.reset(*saved, path);
+        other->workspace_.vault.open(id);
+    });
+    return dialog;
+}
+
+bool SiteFlow::updatePrimaryFirst(const ComparedPlan &compared, const Consent &consent)
+{
+    const auto checksPrimary = [](const howdah::Step &step) { return step.id.endsWith(u"/site-check"); };
+    if (workspace_.hasServed() || workspace_.isReadOnly() || std::ranges::none_of(compared.plan.steps, checksPrimary))
+        return false;
+    if (guide_->isUpdatingPrimary())
+        return true;
+    withPeer([this, reviewed = compared.project, consent](const PeerFiles &peer) {
+        UpdateSitesDialog *dialog = updateDialog(peer, true);
+        connect(dialog, &UpdateSitesDialog::updating, this,
+                [this, reviewed, consent](Run *run) { guide_->deployAfter(run, reviewed, consent); });
+        show(dialog);
+    });
+    return true;
+}
+
 void SiteFlow::updateBoth(const PeerFiles &peer)
 {
-    auto *dialog = new UpdateSitesDialog(workspace_, peer, window_);
+    UpdateSitesDialog *dialog = updateDialog(peer, false);
     connect(dialog, &WorkflowDialog::started, this, [this](Run *run) {
         run->setFollowUp({tr("Review this site"), [this] { Q_EMIT reviewWanted(); }});
         connect(run, &Run::finished, this, [this, run] {

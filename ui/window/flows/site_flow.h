@@ -9,6 +9,7 @@ class QMenu;
 namespace howdah::ui {
 
 class RecentProjects;
+class StandbyGuide;
 
 /// The menu Sites, and the order of its tasks.
 class SiteFlow final : public QObject {
@@ -19,20 +20,28 @@ public:
 
     /// For a command of ui/document/tasks.cpp; null if it is not about sites.
     [[nodiscard]] QAction *actionFor(const QString &command) const;
+    [[nodiscard]] StandbyGuide *guide() const { return guide_; } ///< for the window to place
+    /// False unless the plan creates a new standby site. Otherwise updates the primary site, after which guide() requests the deployment.
+    [[nodiscard]] bool updatePrimaryFirst(const ComparedPlan &compared, const Consent &consent);
 
 Q_SIGNALS:
-    void standbyWanted(const howdah::Project &project); ///< in a new window
-    void otherSiteWanted(const QString &path);
+    void windowWanted(const QString &path, const QString &secretsFile); ///< empty for the usual store
     void reviewWanted();
     void refused(const howdah::Error &why);
 
 private:
     void updateActions();
     void addStandby();
+    /// That of the window in which this project is open; null if there is none.
+    [[nodiscard]] static SiteFlow *flowOf(const QString &projectId);
+    /// With a secrets file, each site has its own: next to its project, with the same suffix.
+    [[nodiscard]] QString secretsFileOf(const QString &path) const;
+    void openSite(const QString &path);
     /// Looks next to this project and among the known clusters, and otherwise asks for the file.
     void withPeer(const std::function<void(const PeerFiles &)> &then);
     void openRole(SiteRoleDialog::Action action, const Project &peer = {});
     void rebuild(const PeerFiles &peer);
+    UpdateSitesDialog *updateDialog(const PeerFiles &peer, bool isFirstStep);
     void updateBoth(const PeerFiles &peer);
     void offerUpdate();
     void show(WorkflowDialog *dialog);
@@ -40,10 +49,8 @@ private:
     Workspace &workspace_;
     RecentProjects &recent_;
     QWidget *window_;
+    StandbyGuide *guide_;
     std::map<QString, QAction *> actions_;
 };
-
-/// With a secrets file, each site has its own: next to its project, with the same suffix.
-[[nodiscard]] QString secretsFileOfSite(const QString &project, const QString &ownSecretsFile);
 
 } // namespace howdah::ui

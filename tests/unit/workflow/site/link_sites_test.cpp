@@ -49,6 +49,30 @@ TEST_F(LinkSites, TheStandbyGetsTheDataSettingsAndPasswordsButNoKeys)
     EXPECT_TRUE(agree());
 }
 
+TEST_F(LinkSites, ANewStandbyLacksOnlyAddressesAndTheLinkChangesNothingInIt)
+{
+    const SiteFiles primary{deployed().project, deployed().inputs.secrets};
+    SiteFiles standby = newStandbySite("north", primary, facts).value();
+    EXPECT_NE(standby.project.id, primary.project.id);
+    EXPECT_FALSE(standby.secrets.contains(secret_name::authority) || standby.secrets.contains(secret_name::restApi));
+    for (const RequiredSecret &required : requiredSecrets(standby.project))
+        EXPECT_TRUE(required.generated || standby.secrets.contains(required.name)) << required.name.toStdString();
+    int number = 0;
+    for (Host &host : standby.project.hosts) {
+        host.address = QStringLiteral("10.9.1.%1").arg(++number);
+        facts[host.name] = bareHost(host);
+    }
+    Secrets generated = markedInputs(standby.project).secrets;
+    generated.insert(secret_name::authority, Secret(QByteArray("CA of north\n")));
+    generated.insert(standby.secrets);
+    standby.secrets = generated;
+    EXPECT_TRUE(deploy(standby).blocked.empty()) << siteStepsOf(deploy(standby));
+    const Result<LinkedSites> linked = linkSites(standby, primary, facts, false);
+    ASSERT_TRUE(linked) << describe(linked.error()).toStdString();
+    EXPECT_TRUE(linked->own.project == standby.project);
+    EXPECT_TRUE(linked->own.secrets == standby.secrets);
+}
+
 TEST_F(LinkSites, ANewPasswordIsCopiedOnlyAfterTheRoleHasIt)
 {
     east.secrets.insert(secret_name::superuser, Secret(QByteArray("fake new password")));
