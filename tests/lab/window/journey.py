@@ -17,11 +17,11 @@ import blocking  # noqa: E402
 from board import Board  # noqa: E402
 from person import BUTTON, FIELD, ITEM, Lost, Person, fail, plain, say  # noqa: E402
 from program import Program  # noqa: E402
+from stores import PASSPHRASE  # noqa: E402
 from witness import Witness  # noqa: E402
 
 DEPLOYED = "Deploy, OK, healthy, verified"
 HEALTHY = "All members are running and all hosts are reachable."
-PASSPHRASE = "an elephant never forgets"
 NEW_PASSWORD = "fakerotatedpassword4711"
 
 
