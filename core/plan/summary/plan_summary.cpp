@@ -71,6 +71,8 @@ QStringList endpointLines(const Project &project)
     lines += poolerLines(project);
     if (project.haproxy.readFallback && !project.withRole(Role::Haproxy).empty())
         lines << SummaryText::tr("Without a replica, read-only clients reach the leader and can write");
+    if (hasPeerSite(project))
+        lines << SummaryText::tr("While this is the standby site, no port accepts writes");
     const QString tls = !project.security.tls           ? SummaryText::tr("TLS is off")
                         : project.security.plainClients ? SummaryText::tr("TLS is optional")
                                                         : SummaryText::tr("TLS is required");
