@@ -14,7 +14,7 @@ namespace {
 
 constexpr int picture = 20;
 constexpr int margin = 12;
-constexpr int upper = 10;
+constexpr int upper = 8;
 constexpr int textLeft = margin + picture + 14;
 
 } // namespace
@@ -24,7 +24,7 @@ CommandLink::CommandLink(const QString &iconName, const QString &text, const QSt
 {
     setIcon(ui::icon(iconName));
     setAccessibleDescription(description);
-    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Fixed);
+    QSizePolicy policy(QSizePolicy::Preferred, QSizePolicy::Preferred);
     policy.setHeightForWidth(true);
     setSizePolicy(policy);
     setAttribute(Qt::WA_Hover);
@@ -43,8 +43,7 @@ QSize CommandLink::minimumSizeHint() const
     const QFontMetrics small(captionFont());
     const int shortcut = shortcut_.isEmpty() ? 0 : small.horizontalAdvance(shortcut_) + 12;
     const int title = metrics.size(Qt::TextShowMnemonic, text()).width();
-    const int width = textLeft + title + shortcut + margin;
-    return {width, heightForWidth(width)};
+    return {textLeft + title + shortcut + margin, picture}; // heightForWidth() gives the rest
 }
 
 QSize CommandLink::sizeHint() const

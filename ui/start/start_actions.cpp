@@ -63,8 +63,8 @@ StartActions::StartActions(QWidget *parent)
 
     auto *content = new QWidget;
     auto *column = new QVBoxLayout(content);
-    column->setContentsMargins(20, 24, 16, 16);
-    column->setSpacing(6);
+    column->setContentsMargins(20, 20, 16, 0);
+    column->setSpacing(2);
     column->addLayout(head);
     column->addSpacing(18);
     for (CommandLink *link : {new_, open, import, takeOver, connectTo, kit, try_})
@@ -74,8 +74,7 @@ StartActions::StartActions(QWidget *parent)
         mutedLabel(tr("Projects are files on this computer. Secrets are stored in the keychain or an encrypted file. "
                       "Howdah connects only to the hosts and repositories you specify. No telemetry."));
     promise->setWordWrap(true);
-    promise->setContentsMargins(12, 0, 8, 0);
-    column->addWidget(promise);
+    promise->setContentsMargins(32, 0, 16, 12);
 
     // Large text in a low window takes more room than there is.
     QScrollArea *area = scrolled(content);
@@ -84,7 +83,8 @@ StartActions::StartActions(QWidget *parent)
     area->viewport()->setAutoFillBackground(false);
     auto *whole = new QVBoxLayout(this);
     whole->setContentsMargins(0, 0, 1, 0); // the line
-    whole->addWidget(area);
+    whole->addWidget(area, 1);
+    whole->addWidget(promise);
 
     const int around = 37 + area->verticalScrollBar()->sizeHint().width();
     int width = usualWidth;

@@ -48,6 +48,8 @@ void ImpactBox::setForecast(const OperationForecast &forecast, const std::vector
     std::vector<FactRow> rows{{tr("Downtime"), forecast.downtime.isEmpty() ? tr("None") : forecast.downtime},
                               {tr("Data loss"), isRed_ ? lossesText(forecast, true) : tr("No committed data is lost")},
                               {isRed_ ? tr("Also lost") : tr("Lost"), lossesText(forecast, false)}};
+    if (forecast.downtime.isEmpty() && forecast.peril.losses.empty() && forecast.sideLosses.empty())
+        rows.clear();
     rows.insert(rows.end(), more.begin(), more.end());
     rows_->setRows(rows);
     update();

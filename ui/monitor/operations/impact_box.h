@@ -10,7 +10,7 @@ namespace howdah::ui {
 /// Whether committed data can be lost. Nothing else is red in the dialog of an operation.
 [[nodiscard]] bool losesCommits(const OperationForecast &forecast);
 
-/// The downtime and the data loss of an operation.
+/// The downtime and the data loss of an operation, unless it has neither.
 class ImpactBox final : public QFrame {
     Q_OBJECT
 
@@ -19,6 +19,7 @@ public:
 
     /// `more`: further rows, such as the disk space that is needed.
     void setForecast(const OperationForecast &forecast, const std::vector<FactRow> &more);
+    [[nodiscard]] bool isEmpty() const { return rows_->isHidden(); }
     [[nodiscard]] bool isRed() const { return isRed_; }
 
 protected:

@@ -71,9 +71,9 @@ OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget
     name_->setFont(codeFont());
     prompt_->setBuddy(name_);
     confirmations_->setSpacing(6);
+    confirmations_->addWidget(obstacle_); // first, so that the fields below stay in place when it disappears
     confirmations_->addWidget(prompt_);
     confirmations_->addWidget(name_);
-    confirmations_->addWidget(obstacle_);
     auto *cancel = new QPushButton(tr("Cancel"));
     cancel->setAutoDefault(false);
     action_->setAutoDefault(false);
@@ -158,8 +158,8 @@ void OperationFrame::showPreview(const OperationPreview &preview)
 
     const OperationForecast forecast = preview.forecast.value_or(OperationForecast());
     const bool isShown = preview.forecast && !refusal_;
-    impact_->setVisible(isShown);
     showForecast(forecast, preview);
+    impact_->setVisible(isShown && !impact_->isEmpty());
     peril_ = isShown ? forecast.peril : Peril();
     prompt_->setVisible(!peril_.isNone());
     name_->setVisible(!peril_.isNone());

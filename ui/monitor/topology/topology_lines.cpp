@@ -209,15 +209,22 @@ void TopologyLines::outLabel(const LinePicture::Replica &member, const QPointF &
     const QString text = Words::tr("out: %1").arg(member.outOfRotation);
     const QFontMetrics metrics(captionFont());
     const int room = static_cast<int>(end.x()) - 22 - places_.balancers.first().left();
-    const QString shown = metrics.elidedText(text, Qt::ElideRight, room - 12);
+    QString shown = metrics.elidedText(text, Qt::ElideRight, room - 12);
     QRect box(static_cast<int>(end.x()) - 22 - metrics.horizontalAdvance(shown) - 12, static_cast<int>(end.y()) + 6,
               metrics.horizontalAdvance(shown) + 12, metrics.height() + 4);
     // The line to the members further down passes there: beside it, unless a load balancer stands in the way.
     const QRect beside = box.translated(places_.readLine - 6 - box.right(), -6 - box.height() / 2);
-    const auto covers = [&](const QRect &card) { return card.intersects(beside); };
-    if (end.y() < places_.replicas.last().top()
-        && std::none_of(places_.balancers.begin(), places_.balancers.end(), covers))
+    const auto isCovered = [&](const QRect &place) {
+        return std::ranges::any_of(places_.balancers, [&](const QRect &card) { return card.intersects(place); });
+    };
+    if (end.y() < places_.replicas.last().top() && !isCovered(beside))
         box = beside;
+    if (isCovered(box)) { // the inspector has the reason
+        const int gap = static_cast<int>(end.x()) - places_.balancers.first().right() - 10;
+        shown = metrics.elidedText(Words::tr("out"), Qt::ElideRight, gap - 12);
+        box.setWidth(metrics.horizontalAdvance(shown) + 12);
+        box.moveTopRight(end.toPoint() + QPoint(-6, 9));
+    }
     painter_.setPen(QPen(tokens_.warn.line, 1));
     painter_.setBrush(tokens_.base);
     painter_.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);

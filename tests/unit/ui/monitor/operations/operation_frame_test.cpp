@@ -53,6 +53,7 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
         }
         if (name == "backup") {
             EXPECT_EQ(frame.focusWidget(), frame.findChild<QComboBox *>()) << "the first input has the focus";
+            EXPECT_FALSE(box->isVisible()) << "it has neither downtime nor a loss";
         }
         if (frame.actionButton()->isDefault() && !frame.inherits("howdah::ui::NewHostDialog"))
             startedByEnter << name;

@@ -6,9 +6,12 @@
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/topology/members_model.h"
 #include "ui/monitor/topology/members_table.h"
+#include "ui/monitor/topology/topology_lines.h"
 #include "ui/monitor/topology/topology_view.h"
+#include "ui/theme/tokens.h"
 
 #include <QLabel>
+#include <QPainter>
 #include <QScrollBar>
 
 #include <algorithm>
@@ -121,6 +124,30 @@ TEST(Age, OldDiskFiguresAreReportedEvenIfPatroniAnswers)
     EXPECT_EQ(ui::ageOf(host, now.toMSecsSinceEpoch()).warning(), "");
     host.told = now.addSecs(-25);
     EXPECT_TRUE(ui::ageOf(host, now.toMSecsSinceEpoch()).warning().contains("25 s"));
+}
+
+TEST_F(Overview, NoRouteLabelIsBelowALoadBalancer)
+{
+    show();
+    const ui::ClusterPicture picture = ui::pictureOf(workspace_->monitor, sample_.when);
+    for (const QSize room : {QSize(840, 200), QSize(980, 240), QSize(980, 460)}) {
+        const ui::TopologyPlaces places = ui::placesFor(picture, room, {.balancer = 160, .member = 96, .line = 20});
+        const auto painted = [&](const QString &reason) {
+            ui::LinePicture lines = ui::linesOf(picture, places);
+            for (ui::LinePicture::Replica &replica : lines.replicas)
+                replica.outOfRotation = reason;
+            QImage image(places.size, QImage::Format_RGB32);
+            image.fill(Qt::white);
+            QPainter painter(&image);
+            ui::TopologyLines(painter, ui::tokensOf(page_.palette()), lines, places).paint({{80, 130}});
+            painter.end();
+            return image;
+        };
+        const QImage labeled = painted("Patroni reports not ready");
+        EXPECT_TRUE(labeled != painted({}));
+        EXPECT_TRUE(labeled.copy(places.balancers.first()) == painted({}).copy(places.balancers.first()))
+            << room.height();
+    }
 }
 
 } // namespace
