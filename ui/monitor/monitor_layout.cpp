@@ -187,7 +187,7 @@ void MonitorPage::arrange()
     views_->setCurrentWidget(shown);
 }
 
-/// The panel leaves most of the page to the topology. Its logs take the whole page if they would have fewer than twelve lines otherwise.
+/// The panel leaves most of the page to the topology. On a low page, its logs or the SQL of a result take all of it.
 void MonitorPage::placeOperations()
 {
     if (const QWidget *borrower = operations_->parentWidget(); borrower != this) {
@@ -195,13 +195,13 @@ void MonitorPage::placeOperations()
         return;
     }
     const int room = std::max(0, height() - bar_->sizeHint().height() - banner_->sizeHint().height());
-    const bool showsLogs = operations_->showsLogs();
-    const bool takesAll = showsLogs && room < roomForEvents;
+    const bool isLarge = operations_->showsLogs() || operations_->showsSnippets();
+    const bool takesAll = isLarge && room < roomForEvents;
     tabs_->setVisible(!takesAll);
     tabs_->setSizePolicy(QSizePolicy::Preferred,
                          operations_->isHidden() ? QSizePolicy::Preferred : QSizePolicy::Ignored);
-    operations_->setMaximumHeight(takesAll ? QWIDGETSIZE_MAX : room * (showsLogs ? 3 : 2) / 5);
-    body()->setStretchFactor(operations_, showsLogs ? 2 : 0);
+    operations_->setMaximumHeight(takesAll ? QWIDGETSIZE_MAX : room * (isLarge ? 3 : 2) / 5);
+    body()->setStretchFactor(operations_, isLarge ? 2 : 0);
 }
 
 void MonitorPage::lendOperations(QBoxLayout *layout)

@@ -10,11 +10,11 @@ namespace howdah::ui {
 
 DeployPage::DeployPage(Workspace &workspace, QWidget *parent) : Page({}, {}, parent), view_(new RunView(workspace))
 {
-    auto *nothing = new Card(tr("No deployment is running"));
-    nothing->body()->addWidget(textLabel(
-        tr("Review shows the planned files and commands before anything is changed. Click Deploy there to apply them. "
-           "This page then shows each host’s progress, any failures and the final verification.")));
-    auto *review = new QPushButton(tr("Go to &Review"));
+    layout()->setContentsMargins(16, 8, 16, 8);
+    auto *nothing = new Card;
+    QLabel *explanation = textLabel();
+    nothing->body()->addWidget(explanation);
+    auto *review = new QPushButton;
     nothing->body()->addSpacing(8);
     nothing->body()->addWidget(review, 0, Qt::AlignLeft);
     nothing->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
@@ -29,7 +29,16 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent) : Page({}, {}, par
     connect(view_->result(), &RunResult::resumeRequested, this, &DeployPage::resumeRequested);
     connect(view_->result(), &RunResult::kitRequested, this, &DeployPage::kitRequested);
     Deployment &deployment = workspace.deployment;
-    const auto follow = [this, &deployment, nothing, title] {
+    const auto follow = [this, &workspace, &deployment, nothing, explanation, review, title] {
+        const bool resumes = workspace.hasUnfinishedDeployment();
+        nothing->setTitle(resumes ? tr("The deployment was interrupted") : tr("No deployment is running"));
+        nothing->setTone(resumes ? std::optional(Tone::Warn) : std::nullopt);
+        explanation->setText(
+            resumes ? tr("Review compares the hosts again, and shows the remaining steps.")
+                    : tr("Review shows the planned files and commands before anything is changed. Click Deploy there "
+                         "to apply them. "
+                         "This page then shows each host’s progress, any failures and the final verification."));
+        review->setText(resumes ? tr("&Resume…") : tr("Go to &Review"));
         const bool hasRun = deployment.compared() != nullptr;
         nothing->setVisible(!hasRun);
         view_->setVisible(hasRun);
@@ -39,6 +48,7 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent) : Page({}, {}, par
     };
     connect(&deployment, &Run::started, this, follow);
     connect(&deployment, &Run::cleared, this, follow);
+    connect(&workspace, &Workspace::seenFaultChanged, this, follow);
     view_->setRun(&deployment);
     follow();
 }

@@ -40,6 +40,7 @@ HostLog::HostLog(const QString &host, QWidget *parent)
       view_(new LogView)
 {
     follow_ = followButton(view_);
+    follow_->setFixedHeight(QFontMetrics(boldFont()).height() + 4);
     name_->setFont(boldFont());
     name_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Fixed);
     step_->setFont(captionFont());
@@ -50,7 +51,7 @@ HostLog::HostLog(const QString &host, QWidget *parent)
     warnings_->setVisible(false);
 
     auto *head = new QHBoxLayout;
-    head->setContentsMargins(10, 2, 4, 2);
+    head->setContentsMargins(8, 1, 1, 1);
     head->setSpacing(6);
     head->addWidget(icon_);
     head->addWidget(name_);
@@ -79,7 +80,7 @@ void HostLog::refresh(const RunTimeline &timeline)
     state_ = text.state;
     failed_ = lane->failed > 0;
     icon_->setState(state_);
-    step_->setText(text.now);
+    step_->setText(text.detail.isEmpty() ? text.now : QStringLiteral("%1 · %2").arg(text.now, text.detail));
     const LogBuffer &buffer = view_->buffer();
     const qint64 errors = buffer.count(LineLevel::Error);
     const qint64 warnings = buffer.count(LineLevel::Warning) - errors;

@@ -45,7 +45,7 @@ bool LaneView::isDense() const
 int LaneView::rowHeight() const
 {
     const int text = fontMetrics().height();
-    return isDense() ? std::max(28, text + 8) : std::max(42, text + QFontMetrics(captionFont()).height() + 8);
+    return isDense() ? std::max(22, text + 4) : std::max(42, text + QFontMetrics(captionFont()).height() + 8);
 }
 
 int LaneView::headerHeight() const
@@ -127,7 +127,7 @@ QRectF LaneView::blockRect(const LaneBlock &block, const QRect &row) const
     const qint64 last = block.end != 0 ? block.end : std::max(now_, timeline_.lastEvent());
     const double from = xOf(block.start);
     const double to = std::max(from + 3, xOf(last) - 1);
-    const int height = isDense() ? row.height() - 8 : 24;
+    const int height = isDense() ? row.height() - 5 : 24;
     return {from, row.top() + (row.height() - height) / 2.0, to - from, static_cast<double>(height)};
 }
 

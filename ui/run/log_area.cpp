@@ -30,9 +30,23 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int minimumColumns = 80; ///< of a pane in the grid
-constexpr int minimumRows = 12;    ///< including its header
+constexpr int minimumColumns = 60; ///< of a pane in the grid
+constexpr int minimumRows = 6;
+constexpr int comfortableRows = 12;
 constexpr int gridSpacing = 4;
+
+int paneWidthFor(int columns)
+{
+    constexpr int marginsAndScrollBar = 28;
+    return columns * QFontMetrics(codeFont()).horizontalAdvance(QLatin1Char('0')) + marginsAndScrollBar + gridSpacing;
+}
+
+int paneHeightFor(int rows)
+{
+    constexpr int marginsAndScrollBar = 24;
+    return rows * (QFontMetrics(codeFont()).height() + 1) + QFontMetrics(boldFont()).height() + marginsAndScrollBar
+           + gridSpacing;
+}
 
 /// Returns why it could not, "" = it is there.
 QString writeLogs(const QString &path, const std::vector<std::pair<QString, LogBuffer>> &logs,
@@ -148,6 +162,7 @@ void LogArea::setHosts(const QStringList &hosts)
 {
     searching_ = nullptr;
     firstFailed_ = nullptr;
+    chosen_ = Mode::Grid;
     columns_ = 0;
     tabs_->clear();
     for (HostLog *log : logs_)
@@ -206,23 +221,27 @@ void LogArea::updateTab(HostLog *log)
 int LogArea::gridColumns() const
 {
     const int panes = static_cast<int>(logs_.size());
-    if (panes == 0)
-        return 0;
-    const int paneWidth = logs_.front()->view()->widthForColumns(minimumColumns) + 2;
-    const int across = std::min(panes, (width() + gridSpacing) / (paneWidth + gridSpacing));
-    if (across == 0)
-        return 0;
-    const int rows = (panes + across - 1) / across;
-    const int paneHeight = minimumRows * QFontMetrics(codeFont()).height();
-    if (rows > 1 && (across == 1 || rows * paneHeight > stack_->height()))
-        return 0;
-    return (panes + rows - 1) / rows; // four panes as 2 + 2, not 3 + 1
+    const int most = std::min(panes, (width() + gridSpacing) / paneWidthFor(minimumColumns));
+    for (const int lines : {comfortableRows, minimumRows}) {
+        for (int columns = std::clamp(panes, 1, 2); columns <= most; ++columns) {
+            const int rows = (panes + columns - 1) / columns;
+            if (rows * paneHeightFor(lines) <= stack_->height() + gridSpacing)
+                return columns;
+        }
+    }
+    return 0;
+}
+
+/// They would show fewer than 80 characters beside the time.
+bool LogArea::hasNarrowPanes() const
+{
+    return columns_ * paneWidthFor(90) > width();
 }
 
 int LogArea::comfortableHeight() const
 {
-    const int heads = 3 * (search_->sizeHint().height() + 6); // the bar, the tabs, and the head of the pane
-    return heads + (minimumRows + 2) * QFontMetrics(codeFont()).height();
+    const int bar = search_->sizeHint().height() + 6;
+    return bar + std::max(bar + paneHeightFor(comfortableRows), 2 * paneHeightFor(minimumRows)) + gridSpacing;
 }
 
 void LogArea::setMode(Mode mode)
@@ -238,11 +257,13 @@ void LogArea::arrange()
     modes_->button(static_cast<int>(mode_))->setChecked(true);
     QAbstractButton *grid = modes_->button(static_cast<int>(Mode::Grid));
     grid->setEnabled(columns > 0);
-    grid->setToolTip(columns > 0 ? QString() : tr("The window is too small to show all logs with 80 columns each"));
+    grid->setToolTip(columns > 0 ? QString() : tr("The window is too small to show all logs at once"));
     if (mode_ == Mode::Grid)
         fillGrid(columns);
     else
         fillTabs();
+    for (const HostLog *log : logs_)
+        log->view()->setTimesVisible(!hasNarrowPanes());
     stack_->setCurrentIndex(static_cast<int>(mode_));
 }
 
@@ -254,7 +275,8 @@ void LogArea::fillGrid(int columns)
     int place = 0;
     for (HostLog *log : logs_) {
         grid_->removeWidget(log);
-        grid_->addWidget(log, place / columns, place % columns);
+        const int column = place % columns;
+        grid_->addWidget(log, place / columns, column, 1, log == logs_.back() ? columns - column : 1);
         log->setVisible(true);
         ++place;
     }
@@ -296,6 +318,8 @@ void LogArea::showHost(const QString &host)
         return;
     if (mode_ == Mode::Merged)
         setMode(Mode::Grid);
+    if (hasNarrowPanes())
+        setMode(Mode::Tabs);
     if (mode_ == Mode::Tabs)
         tabs_->setCurrentWidget(wanted);
     wanted->view()->setFocus();

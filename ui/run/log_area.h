@@ -33,12 +33,12 @@ public:
     void append(const QString &host, std::span<const LogLine> lines);
     void refresh(const RunTimeline &timeline);
 
-    /// The default is Grid. Tabs take its place while a pane would have fewer than 80 columns, or too few rows.
+    /// The default is Grid. Tabs take its place while a pane would have fewer than 60 columns or six lines.
     void setMode(Mode mode);
     [[nodiscard]] Mode mode() const { return mode_; } ///< as shown
     [[nodiscard]] HostLog *log(const QString &host) const;
     [[nodiscard]] LogView *merged() const { return merged_; }
-    /// The height at which a pane shows twelve lines.
+    /// The height at which a tab shows twelve lines, and a grid of two rows fits.
     [[nodiscard]] int comfortableHeight() const;
     void showHost(const QString &host);
     /// Goes to the first line of a step, by the text that its start has.
@@ -55,6 +55,7 @@ protected:
 
 private:
     [[nodiscard]] int gridColumns() const; ///< 0 = the grid does not fit
+    [[nodiscard]] bool hasNarrowPanes() const;
     void arrange();
     void fillGrid(int columns);
     void fillTabs();

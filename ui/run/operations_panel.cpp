@@ -106,6 +106,12 @@ bool OperationsPanel::showsLogs() const
     return !isHidden() && logs_->isChecked();
 }
 
+bool OperationsPanel::showsSnippets() const
+{
+    const Run *run = view_->run();
+    return !isHidden() && run != nullptr && run->end() && !run->end()->snippets.empty();
+}
+
 void OperationsPanel::open(Run *run)
 {
     logs_->setChecked(false);
@@ -183,6 +189,7 @@ void OperationsPanel::showChosen()
     Run *run = isLoaded ? &past_ : entry.run.data();
     if (run != view_->run())
         view_->setRun(run);
+    Q_EMIT shapeChanged();
     logs_->setEnabled(chosen >= 0);
     runLog_->setEnabled(run != nullptr && run->end() && !run->end()->runLog.isEmpty());
     if (entry.file.path.isEmpty() || isLoaded || reading_.isRunning())

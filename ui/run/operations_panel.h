@@ -20,10 +20,11 @@ public:
     /// Null = the newest that is running, otherwise the newest.
     void open(Run *run = nullptr);
     [[nodiscard]] bool showsLogs() const;
+    [[nodiscard]] bool showsSnippets() const;
     [[nodiscard]] RunView *view() const { return view_; }
 
 Q_SIGNALS:
-    void shapeChanged(); ///< it, or its logs, were opened or closed
+    void shapeChanged(); ///< it or its logs were opened or closed, or it shows another run
 
 private:
     struct Entry {

@@ -54,7 +54,8 @@ void addMembers(std::vector<ProofLine> &lines, const ClusterStatus &status)
                          : Words::tr("%1 of %2 etcd members healthy").arg(status.etcdHealthy).arg(status.etcdVoters)});
 }
 
-void addBackups(std::vector<ProofLine> &lines, const Project &project, const ClusterStatus &status)
+void addBackups(std::vector<ProofLine> &lines, const Project &project, const ClusterStatus &status,
+                const QStringList &finishedSteps)
 {
     if (project.backup.type == RepositoryType::None) {
         lines.push_back({State::Warning, Words::tr("Backups are not set up"), {}});
@@ -70,10 +71,11 @@ void addBackups(std::vector<ProofLine> &lines, const Project &project, const Clu
         return;
     }
     const BackupStatus &last = status.backups.back();
+    const bool tookFirst =
+        status.backups.size() == 1 && !finishedSteps.filter(QStringLiteral("/first-backup")).isEmpty();
     lines.push_back({State::Ok,
-                     status.backups.size() == 1 ? Words::tr("The first backup is in the repository")
-                                                : Words::tr("%n backups are in the repository", nullptr,
-                                                            static_cast<int>(status.backups.size())),
+                     tookFirst ? Words::tr("The first backup is in the repository")
+                               : Words::tr("Backups in the repository: %1").arg(status.backups.size()),
                      Words::tr("%1, %2 stored for %3 of data, finished %4")
                          .arg(last.label, sizeText(last.repositorySize), sizeText(last.databaseSize),
                               timeText(last.stopped * 1000))});
@@ -137,7 +139,7 @@ std::vector<ProofLine> proofLines(const Project &project, const DeploymentEnd &e
     if (end.status)
         addMembers(lines, *end.status);
     if (end.status && site.role != SiteRole::Standby)
-        addBackups(lines, project, *end.status);
+        addBackups(lines, project, *end.status, end.run ? end.run->finishedSteps : QStringList());
     addPlan(lines, project, end);
     if (end.settings)
         addSettings(lines, *end.settings);

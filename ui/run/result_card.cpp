@@ -1,6 +1,8 @@
 #include "ui/run/result_card.h"
 
+#include "ui/run/snippet_view.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/glyph.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -12,13 +14,9 @@
 #include <QPushButton>
 #include <QVBoxLayout>
 
-#include <algorithm>
-
 namespace howdah::ui {
 
 namespace {
-
-constexpr int columnWidth = 280;
 
 QWidget *cellOf(const ProofLine &line)
 {
@@ -40,26 +38,56 @@ QWidget *cellOf(const ProofLine &line)
     return cell;
 }
 
+QWidget *resultGrid(int columns)
+{
+    auto *widget = new QWidget;
+    auto *grid = new QGridLayout(widget);
+    grid->setContentsMargins(0, 0, 0, 0);
+    grid->setHorizontalSpacing(24);
+    grid->setVerticalSpacing(6);
+    for (int column = 0; column < columns; ++column)
+        grid->setColumnStretch(column, 1);
+    return widget;
+}
+
+void addToGrid(QWidget *widget, QWidget *cell)
+{
+    auto *grid = static_cast<QGridLayout *>(widget->layout());
+    grid->addWidget(cell, grid->count() / grid->columnCount(), grid->count() % grid->columnCount());
+}
+
 } // namespace
 
 ResultCard::ResultCard(QWidget *parent)
-    : QFrame(parent), headline_(textLabel()), detail_(textLabel()), grid_(new QGridLayout), buttons_(new QHBoxLayout)
+    : QFrame(parent),
+      headline_(textLabel()),
+      detail_(textLabel()),
+      snippets_(resultGrid(1)),
+      open_(resultGrid(1)),
+      passed_(resultGrid(3)),
+      fold_(new Fold({}, passed_)),
+      buttons_(new QHBoxLayout)
 {
     headline_->setFont(nameFont());
     detail_->setTextInteractionFlags(Qt::TextSelectableByMouse);
-    grid_->setHorizontalSpacing(24);
-    grid_->setVerticalSpacing(6);
+    detail_->setAlignment(Qt::AlignTop);
     buttons_->setSpacing(8);
     auto *head = new QHBoxLayout;
     head->setSpacing(16);
     head->addWidget(headline_, 1);
     head->addLayout(buttons_);
+    auto *body = new QHBoxLayout;
+    body->setSpacing(24);
+    body->addWidget(detail_, 2);
+    body->addWidget(snippets_, 3, Qt::AlignTop);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(46, 9, 12, 10);
     layout->setSpacing(6);
     layout->addLayout(head);
-    layout->addWidget(detail_);
-    layout->addLayout(grid_);
+    layout->addLayout(body);
+    layout->addWidget(open_);
+    layout->addWidget(fold_, 0, Qt::AlignLeft);
+    layout->addWidget(passed_);
     setVisible(false);
 }
 
@@ -71,32 +99,24 @@ void ResultCard::setResult(Tone tone, const QString &headline, const QString &de
     detail_->setText(detail);
     detail_->setVisible(!detail.isEmpty());
     setAccessibleName(headline);
-    for (QWidget *cell : cells_)
-        delete cell;
-    cells_.clear();
+    for (const QWidget *grid : {snippets_, open_, passed_})
+        qDeleteAll(grid->findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
     for (const ProofLine &line : lines)
-        cells_.push_back(cellOf(line));
-    columns_ = 0;
-    arrange();
+        addToGrid(line.state == State::Ok ? passed_ : open_, cellOf(line));
+    snippets_->hide();
+    open_->setVisible(open_->layout()->count() > 0);
+    const int passed = passed_->layout()->count();
+    fold_->setText(tr("%n check(s) passed", nullptr, passed));
+    fold_->setVisible(passed > 0);
+    fold_->setChecked(fold_->isChecked() && passed > 0);
     update();
 }
 
-void ResultCard::arrange()
+void ResultCard::addSnippets(const std::vector<Snippet> &snippets)
 {
-    const int columns = std::clamp((width() - 58) / columnWidth, 1, 3);
-    if (columns == columns_)
-        return;
-    columns_ = columns;
-    for (int i = 0; i < static_cast<int>(cells_.size()); ++i)
-        grid_->addWidget(cells_[static_cast<std::size_t>(i)], i / columns, i % columns);
-    for (int column = 0; column < 3; ++column)
-        grid_->setColumnStretch(column, column < columns ? 1 : 0);
-}
-
-void ResultCard::resizeEvent(QResizeEvent *event)
-{
-    QFrame::resizeEvent(event);
-    arrange();
+    for (const Snippet &snippet : joinSql(snippets))
+        addToGrid(snippets_, new SnippetView(snippet));
+    snippets_->setVisible(!snippets.empty());
 }
 
 QPushButton *ResultCard::addButton(const QString &text)

@@ -31,9 +31,12 @@ bool isUnconfirmed(const RunEnd &end, bool isDeployment)
 
 QStringList detailsOf(const RunEnd &end)
 {
-    return end.runLogError.isEmpty()
-               ? end.details
-               : end.details + QStringList{RunResult::tr("The run log is incomplete: %1").arg(end.runLogError)};
+    QStringList details = end.details;
+    for (const Snippet &snippet : end.snippets)
+        details.removeAll(snippet.line());
+    if (!end.runLogError.isEmpty())
+        details << RunResult::tr("The run log is incomplete: %1").arg(end.runLogError);
+    return details;
 }
 
 /// The summary keeps the tasks of the details.
@@ -120,6 +123,7 @@ void RunResult::showEnd(const Run &run, const RunEnd &end, const RunTimeline &ti
         show(Tone::Warn, sentence(project, error.what),
              joinAdvice({error.evidence, error.hint, detailAdvice(end)}, u'\n'));
     }
+    result_->addSnippets(end.snippets);
     if (const std::optional<Run::FollowUp> &next = run.followUp()) {
         if (result_->isHidden())
             show(Tone::Neutral, run.title(), {});

@@ -56,6 +56,7 @@ RunView::RunView(Workspace &workspace, QWidget *parent)
     layout->addWidget(bar_);
     layout->addWidget(overview_);
     layout->addWidget(logs_, 1);
+    layout->addStretch(0);
 
     connect(stop_, &QPushButton::clicked, this, &RunView::askToStop);
     connect(result_, &RunResult::told, progress_, &QLabel::setText);
@@ -204,7 +205,7 @@ void RunView::resizeEvent(QResizeEvent *event)
     shareHeight();
 }
 
-/// The logs get their twelve lines first. The timeline and the result scroll if the rest is too low.
+/// The logs get their space first. The timeline and the result scroll if the rest is too low.
 void RunView::shareHeight()
 {
     constexpr int roomForHighLanes = 640;

@@ -12,7 +12,7 @@ public:
     explicit StepBar(QWidget *parent = nullptr);
 
     void setCounts(int done, int failed, int running, int total);
-    [[nodiscard]] QSize sizeHint() const override { return {200, 11}; }
+    [[nodiscard]] QSize sizeHint() const override { return {200, 7}; }
 
 protected:
     void paintEvent(QPaintEvent *event) override;

@@ -230,10 +230,10 @@ Outcome DecommissionWorkflow::verify(const Prepared &prepared, const RunReport &
                                      const std::stop_token &stop)
 {
     if (prepared.plan.isEmpty())
-        return {std::nullopt,
-                WorkflowText::tr("No service or file of cluster %1 is left to remove. Nothing was changed.")
-                    .arg(prepared.project.cluster),
-                keptAfterDecommission(withoutLostHosts(prepared))};
+        return decommissionOutcome(
+            WorkflowText::tr("No service or file of cluster %1 is left to remove. Nothing was changed.")
+                .arg(prepared.project.cluster),
+            withoutLostHosts(prepared));
     if (const std::optional<Error> failure = failureOf(report))
         return {failure};
     const Result<Survey> found = survey(session, stop);
@@ -247,36 +247,38 @@ Outcome DecommissionWorkflow::verify(const Prepared &prepared, const RunReport &
                       WorkflowText::tr(
                           "Run the command again. If the same steps remain, something on the hosts is reverting them."),
                       {}}};
-    return {std::nullopt, WorkflowText::tr("Cluster %1 is decommissioned.").arg(prepared.project.cluster),
-            keptAfterDecommission(withoutLostHosts(now))};
+    return decommissionOutcome(WorkflowText::tr("Cluster %1 is decommissioned.").arg(prepared.project.cluster),
+                               withoutLostHosts(now));
 }
 
-QStringList keptAfterDecommission(const Snapshot &snapshot)
+Outcome decommissionOutcome(const QString &summary, const Snapshot &snapshot)
 {
     const Project &project = snapshot.project;
+    Outcome outcome{std::nullopt, summary};
     PlanBuilder unused;
     const std::optional<PlanContext> context = learnContext(project, snapshot.facts, snapshot.inputs, unused);
     if (!context || !context->initialized || context->leader == nullptr)
-        return {};
-    QStringList lines;
+        return outcome;
     for (const Host &host : project.hosts) {
         if (const QStringList kept = HostCleanup(*context, host).keptData(); !kept.isEmpty())
-            lines << WorkflowText::tr("Kept on %1: %2").arg(host.name, kept.join(QStringLiteral(", ")));
+            outcome.details << WorkflowText::tr("Kept on %1: %2").arg(host.name, kept.join(QStringLiteral(", ")));
     }
-    lines << WorkflowText::tr("Also kept: mounts, packages, the files of PostgreSQL in %1, and the project and secrets "
-                              "on this computer.")
-                 .arg(tlsDirectory(project.cluster))
-          << WorkflowText::tr("%1 has the newest data. To start it there, run: %2")
-                 .arg(context->leader->name, manualStartCommand(*context, *context->leader));
+    outcome.details << WorkflowText::tr(
+                           "Also kept: mounts, packages, the files of PostgreSQL in %1, and the project and secrets "
+                           "on this computer.")
+                           .arg(tlsDirectory(project.cluster));
+    outcome.add({WorkflowText::tr("%1 has the newest data. To start it there, run:").arg(context->leader->name),
+                 manualStartCommand(*context, *context->leader), Snippet::Language::Shell});
     for (const Repository &repository : repositoriesOf(project))
-        lines << WorkflowText::tr("Backups kept in: %1").arg(locationText(repository));
+        outcome.details << WorkflowText::tr("Backups kept in: %1").arg(locationText(repository));
     if (project.backup.type != RepositoryType::None)
-        lines << WorkflowText::tr("%1 on the PostgreSQL hosts gives access to them. To restore one, run: %2")
-                     .arg(QLatin1String(ClusterPaths::pgbackrestConfig),
-                          QStringLiteral("sudo -u postgres pgbackrest --stanza=%1 --pg1-path=DIRECTORY "
-                                         "--archive-mode=off restore")
-                              .arg(project.cluster));
-    return lines;
+        outcome.add({WorkflowText::tr("%1 on the PostgreSQL hosts gives access to the backups. To restore one, run:")
+                         .arg(QLatin1String(ClusterPaths::pgbackrestConfig)),
+                     QStringLiteral("sudo -u postgres pgbackrest --stanza=%1 --pg1-path=DIRECTORY "
+                                    "--archive-mode=off restore")
+                         .arg(project.cluster),
+                     Snippet::Language::Shell});
+    return outcome;
 }
 
 } // namespace howdah

@@ -24,7 +24,7 @@ private:
     const bool skipsLostHosts_;
 };
 
-/// What stays on the hosts after a decommissioning, and how to read it; a line each. Pure.
-[[nodiscard]] QStringList keptAfterDecommission(const Snapshot &snapshot);
+/// What stays on the hosts after a decommissioning, and how to read it. Pure.
+[[nodiscard]] Outcome decommissionOutcome(const QString &summary, const Snapshot &snapshot);
 
 } // namespace howdah

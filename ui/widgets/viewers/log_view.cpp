@@ -7,7 +7,6 @@
 #include <QGuiApplication>
 #include <QMenu>
 #include <QScrollBar>
-#include <QStyle>
 #include <QTimerEvent>
 #include <QWheelEvent>
 
@@ -84,10 +83,18 @@ void LogView::setWrapping(bool wrapping)
     refresh();
 }
 
-int LogView::widthForColumns(int columns) const
+void LogView::setTimesVisible(bool visible)
 {
-    return QFontMetrics(codeFont()).horizontalAdvance(QString(columns, QLatin1Char('0'))) + textMargins + timeWidth_
-           + sourceWidth_ + style()->pixelMetric(QStyle::PM_ScrollBarExtent) + 2 * frameWidth();
+    if (visible == showsTimes_)
+        return;
+    showsTimes_ = visible;
+    measure();
+    refresh();
+}
+
+int LogView::visibleColumns() const
+{
+    return textAreaWidth() / QFontMetrics(codeFont()).horizontalAdvance(QLatin1Char('0'));
 }
 
 int LogView::textAreaWidth() const
@@ -201,7 +208,7 @@ void LogView::measure()
     rowHeight_ = metrics.height() + 1;
     layout_.setFont(font);
     layout_.setRowHeight(rowHeight_);
-    timeWidth_ = metrics.horizontalAdvance(QStringLiteral("00:00:00")) + 8;
+    timeWidth_ = showsTimes_ ? metrics.horizontalAdvance(QStringLiteral("00:00:00")) + 8 : 0;
     sourceWidth_ = 0;
     for (const QString &name : sources_)
         sourceWidth_ = std::max(sourceWidth_, metrics.horizontalAdvance(name) + 10);

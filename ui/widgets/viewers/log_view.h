@@ -33,8 +33,9 @@ public:
     /// On by default. Without wrapping, long lines scroll sideways and the time column stays in place.
     void setWrapping(bool wrapping);
     [[nodiscard]] bool isWrapping() const { return layout_.isWrapping(); }
-    /// The width of a view that shows this many characters of each line.
-    [[nodiscard]] int widthForColumns(int columns) const;
+    void setTimesVisible(bool visible); ///< on by default
+    [[nodiscard]] int visibleColumns() const;
+    [[nodiscard]] int rowsVisible() const;
 
     void setFollowing(bool following);
     [[nodiscard]] bool isFollowing() const { return following_; }
@@ -90,7 +91,6 @@ private:
     [[nodiscard]] qint64 lineAt(qint64 index) const;
     [[nodiscard]] qint64 indexOf(qint64 line) const; ///< of the first shown line at or after it
     [[nodiscard]] const LaidOutLine &laidOut(qint64 index) { return layout_.of(buffer_, lineAt(index)); }
-    [[nodiscard]] int rowsVisible() const;
     [[nodiscard]] Top top() const;
     [[nodiscard]] Top endTop();
     /// The first line to paint, and in `y` where it begins: at the log's end its last row sits on the view's bottom edge.
@@ -120,6 +120,7 @@ private:
 
     qint64 topLine_ = 0;
     int topRow_ = 0;
+    bool showsTimes_ = true;
     bool following_ = true;
     bool setting_ = false;
 

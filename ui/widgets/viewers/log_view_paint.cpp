@@ -79,7 +79,7 @@ void LogView::paintLine(QPainter &painter, const LaidOutLine &line, qint64 numbe
         painter.fillRect(row, look.ground);
     if (look.bar.isValid())
         painter.fillRect(QRect(0, y, bar, row.height()), look.bar);
-    if (line.line.time != 0) {
+    if (showsTimes_ && line.line.time != 0) {
         painter.setPen(tokens.muted);
         const QString time = QDateTime::fromMSecsSinceEpoch(line.line.time).toString(QStringLiteral("HH:mm:ss"));
         painter.drawText(QRect(left, y, timeWidth_, rowHeight_), Qt::AlignLeft | Qt::AlignVCenter, time);

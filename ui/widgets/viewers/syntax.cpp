@@ -124,6 +124,8 @@ QString syntaxOf(const QString &fileName)
     const QString suffix = file.suffix();
     if (suffix == QLatin1String("yml") || suffix == QLatin1String("yaml"))
         return QStringLiteral("YAML");
+    if (suffix == QLatin1String("sql"))
+        return QStringLiteral("SQL (PostgreSQL)");
     if (name.startsWith(QLatin1String("haproxy")) && suffix == QLatin1String("cfg"))
         return QStringLiteral("HAProxy");
     if (name.startsWith(QLatin1String("pgbackrest")) && suffix == QLatin1String("conf"))

@@ -29,19 +29,19 @@ SELECT classid::int8, concat_ws(' ', type, identity) AS object, CASE type WHEN '
     FROM pg_class c JOIN pg_namespace n ON n.oid = relnamespace WHERE c.oid = objid) ELSE '' END AS view, coalesce(
     (SELECT format('ALTER TABLE %s ADD CONSTRAINT %I %s;', conrelid::regclass, conname, pg_get_constraintdef(oid)) FROM pg_constraint
      WHERE (tableoid, oid) = (classid, objid) AND contype = 'f'),
-    (SELECT format('BEGIN; %7$sCREATE VIEW %1$s%2$s AS%3$s REVOKE ALL ON %1$s FROM %5$s; ALTER VIEW %1$s OWNER TO %4$s; %6$sCOMMIT;', identity,
+    (SELECT format('BEGIN;\n%7$sCREATE VIEW %1$s%2$s AS\n%3$s\nREVOKE ALL ON %1$s FROM %5$s;\nALTER VIEW %1$s OWNER TO %4$s;\n%6$sCOMMIT;', identity,
                    ' WITH (' || array_to_string(reloptions, ', ') || ')', pg_get_viewdef(oid), relowner::regrole, {grantees}, array_to_string(ARRAY(
-        SELECT format('GRANT %s ON %s TO %s%s; ', string_agg(concat(privilege_type, ' (' || quote_ident(attname) || ')'), ', '), identity,
+        SELECT format('GRANT %s ON %s TO %s%s;\n', string_agg(concat(privilege_type, ' (' || quote_ident(attname) || ')'), ', '), identity,
                       CASE grantee WHEN 0 THEN 'PUBLIC' ELSE grantee::regrole::text END, CASE WHEN is_grantable THEN ' WITH GRANT OPTION' END)
         FROM (SELECT NULL, relacl UNION ALL SELECT attname, attacl FROM pg_attribute WHERE attrelid = objid) AS acls(attname, acl), aclexplode(acl)
         WHERE grantee <> relowner AND (grantee = 0 OR {roles}::jsonb ? pg_get_userbyid(grantee)) GROUP BY grantee, is_grantable
-        UNION ALL SELECT format('ALTER VIEW %s ALTER %I SET DEFAULT %s; ', identity, attname, pg_get_expr(adbin, adrelid))
+        UNION ALL SELECT format('ALTER VIEW %s ALTER %I SET DEFAULT %s;\n', identity, attname, pg_get_expr(adbin, adrelid))
         FROM pg_attrdef JOIN pg_attribute ON (attrelid, attnum) = (adrelid, adnum) WHERE adrelid = objid
-        UNION ALL SELECT format('COMMENT ON %s IS %L; ', coalesce('COLUMN ' || identity || '.' || quote_ident(attname), 'VIEW ' || identity), description)
+        UNION ALL SELECT format('COMMENT ON %s IS %L;\n', coalesce('COLUMN ' || identity || '.' || quote_ident(attname), 'VIEW ' || identity), description)
         FROM pg_description d LEFT JOIN pg_attribute ON (attrelid, attnum) = (objoid, d.objsubid) WHERE (classoid, objoid) = (classid, objid)
-        UNION ALL SELECT pg_get_triggerdef(oid) || '; ' FROM pg_trigger WHERE tgrelid = objid
-        UNION ALL SELECT pg_get_ruledef(oid) || ' ' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''), (
-        SELECT 'SET LOCAL search_path = ' || string_agg(DISTINCT oprnamespace::regnamespace::text, ', ') || '; '
+        UNION ALL SELECT pg_get_triggerdef(oid) || ';\n' FROM pg_trigger WHERE tgrelid = objid
+        UNION ALL SELECT pg_get_ruledef(oid) || '\n' FROM pg_rewrite WHERE ev_class = objid AND ev_type <> '1'), ''), (
+        SELECT 'SET LOCAL search_path = ' || string_agg(DISTINCT oprnamespace::regnamespace::text, ', ') || ';\n'
         FROM pg_rewrite r JOIN pg_depend d ON (d.classid, d.objid) = (r.tableoid, r.oid)
         JOIN pg_operator o ON (o.tableoid, o.oid) = (refclassid, refobjid) WHERE ev_class = whole.objid))
      FROM pg_class WHERE (tableoid, oid) = (classid, objid) AND relkind = 'v'), '') AS statement

@@ -35,23 +35,28 @@ QStringList extractNotes(const QJsonObject &json)
     add("subscriptions", WorkflowText::tr("These subscriptions were not recovered: %1."));
     if (const int jobs = json[QLatin1String("paused_jobs")].toInt(); jobs > 0)
         notes << WorkflowText::tr("TimescaleDB jobs that were paused: %1. Resume them with alter_job().").arg(jobs);
-    const QJsonArray pending = json[QLatin1String("pending")].toArray();
-    for (const auto &entry : pending) {
-        const QJsonObject key = entry.toObject();
-        notes << WorkflowText::tr("A foreign key is incomplete (%1). To complete it, run: %2")
-                     .arg(key[QLatin1String("error")].toString(), key[QLatin1String("statement")].toString());
-    }
     QStringList missing;
-    QStringList statements;
-    for (const QJsonValue entry : json[QLatin1String("missing")].toArray()) {
+    for (const QJsonValue entry : json[QLatin1String("missing")].toArray())
         missing << entry[u"object"].toString();
-        if (const QString statement = entry[u"statement"].toString(); !statement.isEmpty())
-            statements << WorkflowText::tr("To create %1 again, run: %2").arg(missing.last(), statement);
-    }
     if (!missing.isEmpty())
         notes << WorkflowText::tr("These objects depended on the table, and were not recovered: %1.")
                      .arg(missing.join(QStringLiteral(", ")));
-    return notes + statements;
+    return notes;
+}
+
+std::vector<Snippet> extractStatements(const QJsonObject &json)
+{
+    std::vector<Snippet> statements;
+    for (const QJsonValue key : json[QLatin1String("pending")].toArray())
+        statements.push_back(
+            {WorkflowText::tr("A foreign key is incomplete (%1). To complete it, run:").arg(key[u"error"].toString()),
+             key[u"statement"].toString() + u';'});
+    for (const QJsonValue entry : json[QLatin1String("missing")].toArray()) {
+        if (const QString statement = entry[u"statement"].toString(); !statement.isEmpty())
+            statements.push_back(
+                {WorkflowText::tr("To create %1 again, run:").arg(entry[u"object"].toString()), statement});
+    }
+    return statements;
 }
 
 } // namespace
@@ -66,13 +71,17 @@ std::optional<ExtractReport> parseExtractReport(const QByteArray &output)
     const QJsonObject json = QJsonDocument::fromJson(lines.mid(at + marker.size()).split('\n').first()).object();
     if (json.isEmpty())
         return std::nullopt;
-    return ExtractReport{json[QLatin1String("tables")].toInteger(),
+    ExtractReport report{json[QLatin1String("tables")].toInteger(),
                          json[QLatin1String("rows")].toInteger(),
                          json[QLatin1String("bytes")].toInteger(),
                          json[QLatin1String("sha256")].toString().toLatin1(),
                          extractNotes(json),
                          std::nullopt,
-                         differencesIn(json[QLatin1String("differences")])};
+                         differencesIn(json[QLatin1String("differences")]),
+                         extractStatements(json)};
+    for (const Snippet &statement : report.statements)
+        report.notes << statement.line();
+    return report;
 }
 
 void addDrops(ExtractReport &report, const std::vector<TableDrop> &drops)

@@ -3,6 +3,7 @@
 #include "core/plan/restore/restore_report.h"
 #include "core/workflow/differences.h"
 #include "core/workflow/restore/table/extract_order.h"
+#include "core/workflow/snippet.h"
 
 #include <QJsonObject>
 #include <QStringList>
@@ -20,6 +21,7 @@ struct ExtractReport {
     QStringList notes{};                   ///< how the result differs from the original; whole sentences
     std::optional<TableDrop> drop{};       ///< the recovery target, if it was searched for
     std::vector<Difference> differences{}; ///< from the restored data; the notes have them too
+    std::vector<Snippet> statements{};     ///< that complete the recovery; the notes have them too
 };
 
 /// Absent if the output has no report.

@@ -255,7 +255,7 @@ Outcome ExtractWorkflow::verify(const Prepared &prepared, const RunReport &repor
     const QString rows = order_.table.isEmpty()
                              ? WorkflowText::tr("Tables: %1, rows: %2").arg(extracted->tables).arg(extracted->rows)
                              : WorkflowText::tr("Rows: %1").arg(extracted->rows);
-    return {std::nullopt, summary, QStringList{rows} + result_->notes};
+    return {.summary = summary, .details = QStringList{rows} + result_->notes, .snippets = result_->statements};
 }
 
 } // namespace howdah

@@ -15,13 +15,16 @@
 #include "ui/run/lane_view.h"
 #include "ui/run/log_area.h"
 #include "ui/run/result_card.h"
-#include "ui/theme/fonts.h"
+#include "ui/widgets/forms/fold.h"
+#include "ui/widgets/viewers/code_view.h"
 
 #include <gtest/gtest.h>
 
 #include <QAccessible>
 #include <QCheckBox>
+#include <QClipboard>
 #include <QFile>
+#include <QGuiApplication>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPushButton>
@@ -226,6 +229,8 @@ TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)
     run.end(RunOutcome::Succeeded);
     workspace->deployment.replay(run.compared, run.events, run.proven());
     EXPECT_TRUE(says("prod is running and verified"));
+    EXPECT_FALSE(says("192.0.2.20:5000")) << "checks that passed are folded";
+    page.findChild<Fold *>()->click();
     EXPECT_TRUE(says("Test write through 192.0.2.20:5000"));
     EXPECT_TRUE(says("WAL archiving is working"));
     EXPECT_TRUE(says("all hosts match the project"));
@@ -341,16 +346,16 @@ TEST_F(DeployPages, TwelveHostsGetTabsAndLowLanes)
     EXPECT_TRUE(page.findChild<LaneView *>()->isDense());
 }
 
-TEST_F(DeployPages, EveryVisibleLogHasEightyColumnsAndDoesNotWrap)
+TEST_F(DeployPages, EveryVisibleLogIsReadableAndDoesNotWrap)
 {
     SampleRun run(workspace->document.project());
     run.runSteps(20);
     workspace->deployment.replay(run.compared, run.events, {});
-    for (const auto &[size, panes] : {std::pair{QSize(1134, 600), 1},
+    for (const auto &[size, panes] : {std::pair{QSize(1134, 600), 4},
                                       {QSize(1690, 960), 4},
-                                      {QSize(1200, 780), 1},
+                                      {QSize(800, 780), 1},
                                       {QSize(3200, 700), 4},
-                                      {QSize(1690, 560), 1}}) {
+                                      {QSize(1134, 400), 1}}) {
         page.resize(size);
         settle();
         int visible = 0;
@@ -358,7 +363,8 @@ TEST_F(DeployPages, EveryVisibleLogHasEightyColumnsAndDoesNotWrap)
             if (!log->isVisible())
                 continue;
             ++visible;
-            EXPECT_GE(log->view()->width(), log->view()->widthForColumns(80)) << size.width();
+            EXPECT_GE(log->view()->visibleColumns(), 60) << size.width();
+            EXPECT_GE(log->view()->rowsVisible(), 6) << size.width();
             EXPECT_FALSE(log->view()->isWrapping());
         }
         EXPECT_EQ(visible, panes) << size.width();
@@ -369,6 +375,8 @@ TEST_F(DeployPages, EveryVisibleLogHasEightyColumnsAndDoesNotWrap)
 
 TEST_F(DeployPages, TheFirstFailedHostComesToTheFrontAndAllAreMarked)
 {
+    page.resize(800, 780); // too narrow for the grid
+    settle();
     SampleRun run(workspace->document.project());
     run.runSteps(3);
     run.fail("lb1/packages", {ErrorKind::RemoteExit, "No package", {}, {}});
@@ -448,15 +456,36 @@ TEST(ProofList, EvidenceIsATextToKeep)
     EXPECT_FALSE(text.contains(secretMarker));
 }
 
-TEST_F(DeployPages, OnALaptopALogHasTwelveLinesBelowTheResult)
+TEST_F(DeployPages, OnALaptopTheResultLeavesTheLogsReadable)
 {
     SampleRun run(workspace->document.project());
     run.runSteps(1'000);
     run.end(RunOutcome::Succeeded);
-    page.resize(1134, 570);
+    page.resize(1134, 600);
     workspace->deployment.replay(run.compared, run.events, run.proven());
     settle();
-    EXPECT_GE(page.logs()->log("pg1")->view()->viewport()->height(), 12 * QFontMetrics(codeFont()).height());
+    EXPECT_EQ(page.logs()->mode(), LogArea::Mode::Grid);
+    EXPECT_GE(page.logs()->log("pg1")->view()->rowsVisible(), 6);
+    const auto *card = page.findChild<ResultCard *>();
+    EXPECT_EQ(card->visibleRegion().boundingRect(), card->rect());
+}
+
+TEST_F(DeployPages, SqlIsOneHighlightedScriptThatCanBeCopied)
+{
+    const SampleRun run(workspace->document.project());
+    DeploymentEnd end;
+    end.summary = "recovered";
+    end.details << "Rows: 5";
+    end.add({"view\nDROP TABLE t;", "CREATE VIEW v AS\nSELECT 'x';"});
+    end.add({"key", "ALTER TABLE t VALIDATE CONSTRAINT k;"});
+    workspace->deployment.replay(run.compared, run.events, end);
+    EXPECT_TRUE(says("Rows: 5"));
+    EXPECT_FALSE(says("CREATE VIEW"));
+    ASSERT_EQ(page.findChildren<CodeView *>().size(), 1);
+    EXPECT_FALSE(page.findChild<CodeView *>()->spansOf(1).empty());
+    page.findChild<QPushButton *>("copySnippet")->click();
+    EXPECT_EQ(QGuiApplication::clipboard()->text().toStdString(),
+              "-- view DROP TABLE t;\nCREATE VIEW v AS\nSELECT 'x';\n\n-- key\nALTER TABLE t VALIDATE CONSTRAINT k;");
 }
 
 } // namespace

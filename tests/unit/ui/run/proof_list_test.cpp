@@ -24,5 +24,14 @@ TEST(ProofList, NamesTheMemberThatDoesNotRun)
     EXPECT_EQ(failed->detail.toStdString(), "pg3 is in state \"starting\"");
 }
 
+TEST(ProofList, ReportsTheFirstBackupOnlyIfTheRunTookIt)
+{
+    const Project project = sampleProject();
+    ui::DeploymentEnd end = SampleRun(project).proven();
+    EXPECT_FALSE(ui::evidenceText(project, end, {}).contains("first backup"));
+    end.run.emplace().finishedSteps << "pg1/first-backup";
+    EXPECT_TRUE(ui::evidenceText(project, end, {}).contains("first backup"));
+}
+
 } // namespace
 } // namespace howdah::test

@@ -120,7 +120,7 @@ TEST_F(Decommission, keeps_the_data_and_the_means_to_read_it)
                              "/etc/howdah/prod/postgres.key", "/usr/local/lib/howdah/spare-wal", "/etc/fstab"})
         EXPECT_FALSE(removed.contains(path)) << path;
     EXPECT_TRUE(removed.mid(4).filter("/data1").isEmpty());
-    EXPECT_THAT(keptAfterDecommission(prepared()).join('\n').toStdString(),
+    EXPECT_THAT(decommissionOutcome({}, prepared()).snippets.at(0).code.toStdString(),
                 HasSubstr("/usr/lib/postgresql/17/bin/pg_ctl -D /data1/data_prod"));
 }
 

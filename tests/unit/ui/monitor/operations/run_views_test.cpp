@@ -31,6 +31,7 @@
 #include <QPlainTextEdit>
 #include <QProgressBar>
 #include <QPushButton>
+#include <QScrollBar>
 #include <QSignalSpy>
 #include <QTest>
 #include <QTreeView>
@@ -237,10 +238,14 @@ TEST_F(RunViews, AFailoverFollowsTheLeaderUntilItStarts)
     EXPECT_FALSE(says("The cluster has no leader")) << "the leader came back";
     monitor.replay(leaderless.project, leaderless.samples());
 
+    settle();
+    const QRect field = dialog_->findChild<QLineEdit *>("confirm")->geometry();
     for (QCheckBox *box : dialog_->findChildren<QCheckBox *>()) {
         if (box->text().contains("shut down or isolated"))
             box->click();
     }
+    settle();
+    EXPECT_EQ(dialog_->findChild<QLineEdit *>("confirm")->geometry(), field);
     dialog_->findChild<QLineEdit *>("confirm")->setText("prod");
     run("Fail over to pg2"); // refused, because the hosts report a leader
     EXPECT_EQ(page_.operations().view()->run()->end().value().error.value().code, "leader-healthy");
@@ -271,6 +276,33 @@ TEST_F(RunViews, OnALaptopTheTopologyStaysVisibleAndALogHasTwelveLines)
     settle();
     EXPECT_GE(logs().log("pg1")->view()->viewport()->height(), 12 * QFontMetrics(ui::codeFont()).height());
     EXPECT_EQ(page_.height(), 620);
+}
+
+TEST_F(RunViews, OnALaptopTheSqlOfAResultIsVisibleWithoutScrolling)
+{
+    ui::RunEnd end;
+    end.summary = "recovered table public.customers of database shop as public.customers";
+    end.details = QStringList{
+        "Rows: 5000",
+        "The table is as it was just before the DROP that transaction 1302 committed at 2026-09-25 06:24:37 UTC.",
+        "These objects depended on the table, and were not recovered: table constraint invoices_customer_fkey on "
+        "public.invoices, view public.big."};
+    end.add({"To create table constraint invoices_customer_fkey on public.invoices again, run:",
+             "ALTER TABLE public.invoices ADD CONSTRAINT invoices_customer_fkey FOREIGN KEY (customer) REFERENCES "
+             "public.customers(id);"});
+    end.add({"To create view public.big again, run:",
+             "BEGIN;\nCREATE VIEW public.big AS\n SELECT id,\n    name\n   FROM public.customers\n  WHERE (id > "
+             "100);\nALTER VIEW public.big OWNER TO app;\nCOMMIT;"});
+    auto run = std::make_unique<ui::Run>();
+    run->replay(std::make_shared<ui::ComparedPlan>(), {}, end);
+    cluster_.workspace->operations.add(std::move(run));
+    page_.operations().open();
+    page_.operations().findChild<QComboBox *>()->setCurrentIndex(0);
+    settle();
+    const auto *code = page_.operations().findChild<QPlainTextEdit *>();
+    ASSERT_NE(code, nullptr);
+    EXPECT_EQ(code->visibleRegion().boundingRect(), code->rect());
+    EXPECT_EQ(code->verticalScrollBar()->maximum(), 0);
 }
 
 TEST_F(RunViews, ARunOfAnEarlierSessionIsReadFromItsRunLog)

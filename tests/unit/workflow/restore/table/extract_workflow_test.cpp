@@ -59,6 +59,8 @@ TEST(ExtractReports, NameWhatDiffersFromTheOriginal)
                                R"({"object": "policy p", "statement": ""}]})";
     EXPECT_THAT(parseExtractReport(missing).value().notes.join('|').toStdString(),
                 testing::MatchesRegex("[^|]*view v, policy p[^|]*[|][^|]*CREATE VIEW v"));
+    EXPECT_EQ(parseExtractReport(missing).value().statements.at(0).code, "CREATE VIEW v");
+    EXPECT_TRUE(report.statements.at(0).code.endsWith(';')) << "another statement may follow it";
 }
 
 /// Every command succeeds, unless answers() says otherwise.
