@@ -67,7 +67,7 @@ void ProjectChecker::refresh()
     const QDateTime justNow = QDateTime::currentDateTimeUtc().addSecs(-30);
     int running = 0;
     for (const RecentProject &entry : recent_.all()) {
-        if (!entry.seen || entry.state == State::Off || ++running > keptFresh)
+        if ((!entry.seen && entry.unfinished.isEmpty()) || entry.state == State::Off || ++running > keptFresh)
             continue;
         if (entry.when < justNow && entry.state != State::NeedsYou && !refused_.contains(entry.path))
             enqueue(entry.path);

@@ -36,6 +36,7 @@ struct Figure {
     QString text;
     double rank = 0; ///< the worst is the lowest
     std::optional<State> state{};
+    QString detail{};
 };
 
 Figure ageFigure(const QDateTime &time, const QString &never)
@@ -54,9 +55,9 @@ std::optional<Figure> figureOf(const SeenCluster &seen, int column)
     if (column == ProjectModel::Lag && lag)
         return Figure{sizeText(*lag), -static_cast<double>(*lag)};
     if (column == ProjectModel::Disk && seen.diskPercent)
-        return Figure{ProjectModel::tr("%1%").arg(*seen.diskPercent)
-                          + (seen.diskHost.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(seen.diskHost)),
-                      -static_cast<double>(*seen.diskPercent)};
+        return Figure{
+            ProjectModel::tr("%1%").arg(*seen.diskPercent), -static_cast<double>(*seen.diskPercent), std::nullopt,
+            seen.diskMount.isEmpty() ? seen.diskHost : ProjectModel::tr("%1 on %2").arg(seen.diskMount, seen.diskHost)};
     if (column == ProjectModel::Backup)
         return ageFigure(seen.backupEnded, ProjectModel::tr("none seen"));
     if (column == ProjectModel::RestoreTest)
@@ -71,6 +72,7 @@ QVariant figureData(const RecentProject &row, int column, int role)
                               .value_or(Figure{QStringLiteral("–"), std::numeric_limits<double>::max()});
     switch (role) {
     case Qt::DisplayRole: return figure.text;
+    case SubTextRole: return figure.detail;
     case SortRole: return figure.rank;
     case StateRole: return figure.state ? QVariant::fromValue(*figure.state) : QVariant();
     case MutedRole: return !row.seen || row.whenWord != WhenWord::Seen; // the last check has not confirmed it
@@ -169,7 +171,8 @@ int ProjectModel::columnCount(const QModelIndex &parent) const
 
 QVariant ProjectModel::headerData(int section, Qt::Orientation orientation, int role) const
 {
-    const QStringList titles{tr("Cluster"), tr("Health"), tr("Lag"), tr("Disk"), tr("Last backup"), tr("Restore test")};
+    const QStringList titles{tr("Cluster"),      tr("Health"),      tr("Lag"),
+                             tr("Fullest disk"), tr("Last backup"), tr("Restore test")};
     return orientation == Qt::Horizontal && role == Qt::DisplayRole ? titles.value(section) : QVariant();
 }
 

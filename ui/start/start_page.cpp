@@ -84,7 +84,8 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
       previewColumn_(new QWidget),
       note_(mutedLabel()),
       undo_(new QPushButton(tr("Un&do"))),
-      open_(new QPushButton(tr("O&pen")))
+      open_(new QPushButton(tr("O&pen"))),
+      resume_(new QPushButton(tr("Re&sume…")))
 {
     filter_->setSourceModel(model_);
     setAcceptDrops(true);
@@ -110,6 +111,7 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
         follow();
     });
     connectList();
+    setTabOrder(resume_, field_);
     setTabOrder(field_, check_);
     setTabOrder(check_, open_);
     setTabOrder(open_, list_);
@@ -156,11 +158,14 @@ QWidget *StartPage::makeList()
     nothingFound_->setAlignment(Qt::AlignCenter);
     nothingFound_->setForegroundRole(QPalette::PlaceholderText);
     undo_->setProperty("tone", QStringLiteral("flat"));
+    resume_->setProperty("tone", QStringLiteral("primary"));
+    resume_->setObjectName(QStringLiteral("resume"));
     note_->setWordWrap(true);
 
     auto *head = new QHBoxLayout;
     head->setSpacing(8);
     head->addWidget(titleLabel(tr("All clusters")), 1);
+    head->addWidget(resume_); // first, so that nothing moves when it appears
     head->addWidget(field_);
     head->addWidget(check_);
     head->addWidget(open_);
@@ -238,6 +243,7 @@ void StartPage::connectList()
         showPreview();
     });
     connect(open_, &QPushButton::clicked, this, [this] { open(list_->currentIndex()); });
+    connect(resume_, &QPushButton::clicked, this, [this] { Q_EMIT resumeRequested(chosen()); });
     connect(preview_, &ProjectPreview::openReadOnlyRequested, this, [this] { Q_EMIT openReadOnlyRequested(chosen()); });
     connect(preview_, &ProjectPreview::menuRequested, this, &StartPage::showMenu);
     connect(model_, &ProjectModel::checkingChanged, this, &StartPage::follow);
@@ -366,6 +372,7 @@ void StartPage::showPreview()
 {
     const RecentProject *entry = model_->at(filter_->mapToSource(list_->currentIndex()));
     fitPreview();
+    resume_->setVisible(entry != nullptr && !entry->unfinished.isEmpty() && !model_->isMissing(entry->path));
     preview_->setVisible(entry != nullptr);
     if (entry != nullptr)
         preview_->setEntry(*entry, model_->isMissing(entry->path), QDateTime::currentDateTimeUtc());

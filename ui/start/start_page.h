@@ -36,6 +36,7 @@ Q_SIGNALS:
     void newRequested();
     void openRequested(const QString &path);
     void openReadOnlyRequested(const QString &path);
+    void resumeRequested(const QString &path);      ///< open it, and offer to resume its interrupted run
     void openFileRequested();                       ///< a file is to be chosen
     void importRequested(const QStringList &files); ///< hosts.cfg and vars.yml where they were dropped, else none
     void connectRequested();
@@ -87,6 +88,7 @@ private:
     QLabel *note_;
     QPushButton *undo_;
     QPushButton *open_;
+    QPushButton *resume_;
     QTimer undoTime_;
     std::optional<std::pair<RecentProject, int>> removed_;
     QString chosenPath_;

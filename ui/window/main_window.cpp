@@ -93,6 +93,13 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     setCentralWidget(central);
     auto *vault = new VaultCard(workspace_->vault);
     notices_->addCard(vault);
+    markPane(vault);
+    connect(stack_, &QStackedWidget::currentChanged, vault, [this, vault] {
+        if (stack_->currentWidget() == setup_)
+            setup_->addCard(vault);
+        else
+            notices_->addCard(vault);
+    });
     connect(vault, &VaultCard::wanted, this, [this, vault] {
         if (workspace_->vault.needs() == StoreNeed::Passphrase) // a new passphrase is requested while the user types
             vault->setFocus();
@@ -243,7 +250,7 @@ void MainWindow::showProject()
     keeper_->begin();
     updateTitles();
     // What runs is opened for how it is; whoever was changing the design goes on with that.
-    // Only Monitor shows that a first deployment was interrupted.
+    // Monitor also finds a first deployment that was interrupted on the command line.
     if ((workspace_->hasServed() || remembersRevision(workspace_->document.project().id))
         && !workspace_->document.isModified())
         showMonitor();

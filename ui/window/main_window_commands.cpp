@@ -71,10 +71,17 @@ void MainWindow::fillSwitcher()
     for (const RecentProject &project : recent_.all()) {
         if (project.path == workspace_->document.path() || menu->actions().size() == listed)
             continue;
-        const QString text =
-            QStringLiteral("%1\t%2").arg(project.name, whenText(project, QDateTime::currentDateTimeUtc()));
+        const QString text = QStringLiteral("%1\t%2").arg(
+            project.name, project.unfinished.isEmpty() ? whenText(project, QDateTime::currentDateTimeUtc())
+                                                       : tr("Interrupted: Resume…"));
         QAction *action = menu->addAction(stateIcon(project.state), QString(text).replace(u'&', QStringLiteral("&&")));
-        connect(action, &QAction::triggered, this, [this, path = project.path] { switchTo(path); });
+        connect(action, &QAction::triggered, this,
+                [this, path = project.path, resumes = !project.unfinished.isEmpty()] {
+                    if (resumes)
+                        Q_EMIT start_->resumeRequested(path);
+                    else
+                        switchTo(path);
+                });
     }
     menu->addSeparator();
     connect(menu->addAction(tr("All clusters")), &QAction::triggered, this, &MainWindow::showClusters);

@@ -49,6 +49,11 @@ void MainWindow::connectStart()
     connect(start_, &StartPage::openFileRequested, menu_->file().open, &QAction::trigger);
     connect(start_, &StartPage::openRequested, this, [this](const QString &path) { switchTo(path); });
     connect(start_, &StartPage::openReadOnlyRequested, this, [this](const QString &path) { switchTo(path, true); });
+    connect(start_, &StartPage::resumeRequested, this, [this](const QString &path) {
+        switchTo(path);
+        if (path == workspace_->document.path() && workspace_->hasUnfinishedDeployment())
+            goTo(Step::Review);
+    });
     auto *flow = new StartFlow(*workspace_, recent_, *files_, *start_, this);
     connect(flow, &StartFlow::labReady, this, &MainWindow::labReady);
     connect(flow, &StartFlow::clusterConnected, this, &MainWindow::showMonitor);

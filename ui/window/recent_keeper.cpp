@@ -31,6 +31,12 @@ RecentKeeper::RecentKeeper(Workspace &workspace, RecentProjects &recent, QObject
         const Deployment &deployment = workspace_.deployment;
         if (deployment.end() && deployment.end()->status && deployment.compared())
             keep(*deployment.end()->status, deployment.compared()->facts);
+        else if (deployment.end() && deployment.end()->run)
+            keepUnfinished(true);
+    });
+    connect(&workspace.deployment, &Deployment::events, this, [this](const std::vector<RunEvent> &events) {
+        if (std::holds_alternative<RunStarted>(events.front().what))
+            keepUnfinished(false);
     });
 }
 
@@ -43,6 +49,7 @@ void RecentKeeper::begin()
                       && std::any_of(entry->seen->members.begin(), entry->seen->members.end(),
                                      [](const SeenMember &member) { return member.role != MemberRole::Missing; });
     workspace_.setServed(seen || isMarkedAsServed(workspace_.document.project().id));
+    workspace_.setUnfinishedDeployment(entry != nullptr && entry->unfinished == u"deploy");
     workspace_.setSeenFault(std::nullopt); // nothing else is known of it yet; the rail hears of both
 }
 
@@ -50,11 +57,26 @@ void RecentKeeper::keep(const ClusterStatus &status, const ClusterFacts &facts, 
 {
     if (workspace_.document.path().isEmpty() || facts.isEmpty())
         return;
+    workspace_.setUnfinishedDeployment(std::ranges::any_of(alerts, [](const Alert &alert) {
+        return alert.kind == AlertKind::OperationInterrupted && alert.subject == u"deploy";
+    }));
     kept_ = QDateTime::currentDateTimeUtc();
     leader_ = status.leader;
     alerts_ = alerts;
     recent_.updateBehind(workspace_.document.path(), [&](RecentProject &entry) {
         observe(entry, workspace_.document.project(), status, facts, kept_, alerts);
+    });
+}
+
+/// Written at once, because the program may be about to quit. Other workflows are not resumed by a deployment.
+void RecentKeeper::keepUnfinished(bool hasEnded)
+{
+    if (workspace_.deployment.info().name != u"deploy")
+        return;
+    workspace_.setUnfinishedDeployment(true);
+    kept_ = {}; // Monitor's next poll is recorded
+    recent_.update(workspace_.document.path(), [hasEnded](RecentProject &entry) {
+        observeUnfinished(entry, hasEnded, QDateTime::currentDateTimeUtc());
     });
 }
 

@@ -17,6 +17,7 @@ public:
 
 private:
     void keep(const ClusterStatus &status, const ClusterFacts &facts, const std::vector<Alert> &alerts = {});
+    void keepUnfinished(bool hasEnded);
 
     Workspace &workspace_;
     RecentProjects &recent_;

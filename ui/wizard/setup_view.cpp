@@ -82,6 +82,7 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
       stack_(new QStackedWidget),
       state_(new StateIcon),
       sentence_(textLabel()),
+      resume_(new QPushButton(tr("Resume…"))),
       show_(new QPushButton(tr("Show problem"))),
       back_(new QPushButton),
       next_(new QPushButton)
@@ -108,6 +109,7 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     footerLayout->addWidget(state_);
     footerLayout->addWidget(sentence_, 1);
     // At the bottom, so that a sentence of two lines does not move them.
+    footerLayout->addWidget(resume_, 0, Qt::AlignBottom);
     footerLayout->addWidget(show_, 0, Qt::AlignBottom);
     footerLayout->addWidget(back_, 0, Qt::AlignBottom);
     footerLayout->addWidget(next_, 0, Qt::AlignBottom);
@@ -125,6 +127,7 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     for (QWidget *pane : std::initializer_list<QWidget *>{side, stack_, footer})
         markPane(pane);
 
+    connect(resume_, &QPushButton::clicked, this, [this] { goTo(Step::Review); });
     connect(rail_, &StepRail::stepChosen, this, &SetupView::goTo);
     connect(show_, &QPushButton::clicked, this, [this] { showField(QString(faultyField_)); });
     connect(back_, &QPushButton::clicked, this, [this] { goTo(unskipped(stepBefore(step_), -1)); });
@@ -238,6 +241,11 @@ void SetupView::setFileLines(const QString &file, const QString &saved, const QS
     secretsState_->setText(secretsState);
 }
 
+void SetupView::addCard(QWidget *card)
+{
+    static_cast<QBoxLayout *>(layout()->itemAt(1)->layout())->insertWidget(1, card);
+}
+
 void SetupView::resizeEvent(QResizeEvent *event)
 {
     const bool narrow = event->size().width() < narrowBelow;
@@ -250,8 +258,10 @@ void SetupView::resizeEvent(QResizeEvent *event)
 void SetupView::update()
 {
     const StepStatus status = overall(workspace_, visited_);
-    state_->setState(status.state);
-    sentence_->setText(status.line);
+    const bool resumes = workspace_.hasUnfinishedDeployment() && !workspace_.deployment.isRunning();
+    state_->setState(resumes ? worse(State::Warning, status.state) : status.state);
+    sentence_->setText(resumes ? tr("The deployment has not finished.") + u' ' + status.line : status.line);
+    resume_->setVisible(resumes && step_ < Step::Review);
     const std::vector<Finding> &findings = workspace_.document.findings();
     const auto problem = std::ranges::find_if(findings, [this](const Finding &finding) {
         return finding.severity == Severity::Problem && visited_.contains(stepOf(finding.field));

@@ -32,6 +32,8 @@ public:
     void showField(const QString &field); ///< by its key in the project file
     [[nodiscard]] Step step() const { return step_; }
     [[nodiscard]] QWidget *page(Step step) const { return pages_.value(step); }
+    /// Between the page and the footer, where it moves neither a field nor a button when it appears.
+    void addCard(QWidget *card);
     void setFileLines(const QString &file, const QString &saved, const QString &secrets, const QString &secretsState);
 
 Q_SIGNALS:
@@ -63,6 +65,7 @@ private:
     QStackedWidget *stack_;
     StateIcon *state_;
     QLabel *sentence_;
+    QPushButton *resume_;
     QPushButton *show_;
     QString faultyField_; ///< where show_ leads
     QPushButton *back_;

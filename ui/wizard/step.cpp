@@ -265,6 +265,8 @@ StepStatus deployStatus(const Workspace &workspace)
         return {State::Running, Text::tr("%1 of %2 steps").arg(run.count(StepState::Finished)).arg(planned)};
     }
     const std::optional<DeploymentEnd> &end = workspace.deployment.end();
+    if (!end && workspace.hasUnfinishedDeployment())
+        return {State::NeedsYou, Text::tr("interrupted; can be resumed")};
     if (!end)
         return workspace.hasServed() ? unlessSeenOtherwise(Text::tr("deployed earlier"), workspace)
                                      : StepStatus{State::Waiting, Text::tr("no deployment seen")};

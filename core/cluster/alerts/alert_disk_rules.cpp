@@ -141,13 +141,16 @@ std::optional<AlertLevel> diskLevel(const Mount &mount, double used, const Alert
     return std::nullopt;
 }
 
-std::optional<double> fullestDiskUsage(const Project &project, const Host &host, const HostFacts &facts)
+std::optional<DiskUsage> fullestDisk(const Project &project, const Host &host, const HostFacts &facts)
 {
-    std::optional<double> fullest;
+    std::optional<DiskUsage> fullest;
     for (const Disk &disk : disksOf(project, host, facts)) {
-        if (disk.mount->size > 0)
-            fullest = std::max(fullest.value_or(0),
-                               1 - static_cast<double>(disk.mount->available) / static_cast<double>(disk.mount->size));
+        const Mount &mount = *disk.mount;
+        if (mount.size <= 0)
+            continue;
+        const int percent = qRound((1 - static_cast<double>(mount.available) / static_cast<double>(mount.size)) * 100);
+        if (!fullest || percent > fullest->percent)
+            fullest = {mount.target, percent};
     }
     return fullest;
 }

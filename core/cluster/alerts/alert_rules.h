@@ -34,8 +34,13 @@ struct AlertSight {
 /// The level of the alert for a filesystem of which the share `used`, 0 to 1, is in use.
 [[nodiscard]] std::optional<AlertLevel> diskLevel(const Mount &mount, double used, const AlertLimits &limits);
 
-/// The used share, 0 to 1, of the fullest filesystem that the disk alerts cover.
-[[nodiscard]] std::optional<double> fullestDiskUsage(const Project &project, const Host &host, const HostFacts &facts);
+struct DiskUsage {
+    QString mount;
+    int percent = 0;
+};
+
+/// Of the filesystems that the disk alerts cover.
+[[nodiscard]] std::optional<DiskUsage> fullestDisk(const Project &project, const Host &host, const HostFacts &facts);
 
 /// A member whose data disk is not mounted, and the first of all such members.
 [[nodiscard]] std::optional<Alert> unmountedMember(const AlertInput &input, const QString &host);

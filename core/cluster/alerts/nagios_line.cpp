@@ -68,8 +68,8 @@ WorstFigures worstFigures(const AlertInput &input)
         const auto facts = input.facts.constFind(host.name);
         if (facts == input.facts.cend())
             continue;
-        if (const std::optional<double> used = fullestDiskUsage(input.project, host, *facts))
-            raise(worst.diskPercent, qRound(*used * 100));
+        if (const std::optional<DiskUsage> disk = fullestDisk(input.project, host, *facts))
+            raise(worst.diskPercent, disk->percent);
         if (facts->live && facts->live->waitingToArchive)
             raise(worst.archiveWait,
                   facts->live->waitingSince > 0 ? facts->clock / 1000 - facts->live->waitingSince : 0);

@@ -12,6 +12,7 @@
 #include "core/project/repositories.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/validation.h"
+#include "core/record/cluster_record.h"
 
 #include <algorithm>
 
@@ -152,7 +153,7 @@ QStringList diskLines(const std::vector<DiskToFormat> &disks)
 }
 
 /// With %1 for the cluster.
-QString headlinePattern(const Plan &plan, bool exists)
+QString headlinePattern(const Plan &plan, bool exists, const std::optional<ClusterRecord> &record)
 {
     if (!plan.blocked.empty())
         return SummaryText::tr("Cluster %1 cannot be deployed until the blockers are resolved");
@@ -162,6 +163,8 @@ QString headlinePattern(const Plan &plan, bool exists)
         return SummaryText::tr("Adopt the existing servers as cluster %1");
     if (std::ranges::any_of(plan.steps, restoresFromBackup))
         return SummaryText::tr("Create cluster %1 from the latest backup");
+    if (record && !record->latest().finished)
+        return SummaryText::tr("Resume the deployment of cluster %1");
     return exists ? SummaryText::tr("Change cluster %1") : SummaryText::tr("Create cluster %1");
 }
 
@@ -244,7 +247,8 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     const PlanInputs noInputs;
     PlanBuilder refusals; // the plan already has them
     const std::optional<PlanContext> context = learnContext(project, facts, noInputs, refusals);
-    summary.headline = headlinePattern(plan, context && context->initialized).arg(project.cluster);
+    summary.headline = headlinePattern(plan, context && context->initialized, recordIn(facts, project.cluster).record)
+                           .arg(project.cluster);
     if (context && clonesSource(*context) && plan.blocked.empty())
         summary.headline =
             SummaryText::tr("Create cluster %1 as a clone of %2").arg(project.cluster, project.backup.source.cluster);

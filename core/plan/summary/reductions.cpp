@@ -1,5 +1,6 @@
 #include "core/base/amount.h"
 #include "core/facts/postgres/unmet_settings.h"
+#include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/company_ca_recipe.h"
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
@@ -11,6 +12,7 @@
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/layout/restore_test_names.h"
+#include "core/record/cluster_record.h"
 
 #include <algorithm>
 
@@ -267,6 +269,18 @@ QStringList passwordReductions(const PlanContext &context, const Plan &plan)
                 .arg(commaList(roles))};
 }
 
+/// A first deployment creates the databases before it sets up their access. If it was interrupted in between, nobody loses any.
+QStringList userReductions(const PlanContext &context)
+{
+    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    const PostgresFacts *server = context.factsOf(*context.leader).postgres.found();
+    const bool isFirst =
+        record && std::ranges::none_of(record->revisions, &Revision::finished) && !isAdopted(context.project);
+    return isFirst && server != nullptr && appliedAccess(*server).value_or(AccessState()) == AccessState()
+               ? QStringList()
+               : accessChanges(context).removed;
+}
+
 } // namespace
 
 std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan)
@@ -289,7 +303,7 @@ std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan
     for (const QString &line : lostEndpointLines(context))
         access << line + QLatin1Char('.');
     add(Reduction::Kind::Access,
-        accessChanges(context).removed + access + passwordReductions(context, plan) + clientTrustChanges(plan));
+        userReductions(context) + access + passwordReductions(context, plan) + clientTrustChanges(plan));
     add(Reduction::Kind::Monitoring, alertingReductions(context));
     return reductions;
 }

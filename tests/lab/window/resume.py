@@ -20,6 +20,9 @@ def main(howdah, work, project, secrets, known_hosts, kind):
         person.picture(program.work / f"{kind}-interrupted.png")
         if kind == "deploy":
             person.press("Resume deployment…")
+            person.await_text("Resume the deployment of cluster", 120)
+            if person.sees("Reduced access"):
+                raise Lost("the Review of a first deployment reports reduced access")
             person.press("Deploy…")
             person.press("Deploy now")
             person.await_text("is running and verified", 600)

@@ -1,6 +1,7 @@
 #include "ui/document/files/recent_project.h"
 
 #include "core/cluster/alerts/alert_rules.h"
+#include "core/cluster/status/cluster_operation.h"
 
 #include <QCoreApplication>
 #include <QFileInfo>
@@ -31,6 +32,11 @@ QString wordsFor(State state)
     case State::Unknown: return Words::tr("Unknown: unreachable");
     default: return Words::tr("Needs attention");
     }
+}
+
+QString interruptedText(const QString &kind)
+{
+    return Words::tr("%1 interrupted").arg(operationTitle(kind));
 }
 
 QString spokenLanguage()
@@ -83,13 +89,21 @@ RecentHealth withAlerts(const RecentHealth &verdict, const std::vector<Alert> &a
     const bool isExplained = verdict.state == State::Ok || std::ranges::any_of(alerts, &Alert::isExpected);
     if (running != alerts.end() && unexpected->level == AlertLevel::Notice && isExplained)
         return {verdict.state == State::Ok ? State::Running : verdict.state, running->what};
-    if (unexpected != alerts.end() && unexpected->kind == AlertKind::OperationInterrupted
-        && unexpected->level == AlertLevel::Problem)
-        return {State::Problem, unexpected->what};
     if (alerts.empty() || alerts.front().level > AlertLevel::Warning)
         return verdict;
     const State state = alerts.front().level == AlertLevel::Problem ? State::Problem : State::Warning;
     return worse(state, verdict.state) == verdict.state ? verdict : RecentHealth{state, alerts.front().what};
+}
+
+/// The interruption comes first, but hides no other fault.
+RecentHealth withInterruption(const RecentHealth &verdict, const Alert &interruption, std::vector<Alert> alerts)
+{
+    std::erase_if(alerts, [&](const Alert &alert) { return alert.kind == interruption.kind || alert.isExpected; });
+    const RecentHealth other = withAlerts(verdict, alerts);
+    const State state = interruption.level == AlertLevel::Problem ? State::Problem : State::Warning;
+    const QString text = interruptedText(interruption.subject);
+    return {worse(state, other.state),
+            other.state == State::Ok ? text : QStringLiteral("%1 · %2").arg(text, other.text)};
 }
 
 void remember(RecentProject &entry, State state, const QDateTime &when)
@@ -128,6 +142,7 @@ QJsonObject toJson(const SeenCluster &seen)
             {QStringLiteral("versions"), QJsonArray::fromStringList(seen.versions)},
             {QStringLiteral("disk_percent"), seen.diskPercent ? QJsonValue(*seen.diskPercent) : QJsonValue()},
             {QStringLiteral("disk_host"), seen.diskHost},
+            {QStringLiteral("disk_mount"), seen.diskMount},
             {QStringLiteral("restore_tested"), timeText(seen.restoreTested)},
             {QStringLiteral("restore_test_failed"), seen.restoreTestFailed}};
 }
@@ -152,6 +167,7 @@ SeenCluster seenFrom(const QJsonObject &object)
     if (const QJsonValue disk = object.value(QLatin1String("disk_percent")); disk.isDouble())
         seen.diskPercent = disk.toInt();
     seen.diskHost = object.value(QLatin1String("disk_host")).toString();
+    seen.diskMount = object.value(QLatin1String("disk_mount")).toString();
     seen.restoreTested = timeFrom(object.value(QLatin1String("restore_tested")));
     seen.restoreTestFailed = object.value(QLatin1String("restore_test_failed")).toBool();
     return seen;
@@ -160,9 +176,10 @@ SeenCluster seenFrom(const QJsonObject &object)
 void addDisksAndTests(SeenCluster &seen, const Project &project, const ClusterStatus &status, const ClusterFacts &facts)
 {
     for (const Host &host : project.hosts) {
-        const std::optional<double> used = fullestDiskUsage(project, host, facts.value(host.name));
-        if (used && qRound(*used * 100) > seen.diskPercent.value_or(-1)) {
-            seen.diskPercent = qRound(*used * 100);
+        const std::optional<DiskUsage> disk = fullestDisk(project, host, facts.value(host.name));
+        if (disk && disk->percent > seen.diskPercent.value_or(-1)) {
+            seen.diskPercent = disk->percent;
+            seen.diskMount = disk->mount;
             seen.diskHost = host.name;
         }
     }
@@ -224,7 +241,11 @@ void observe(RecentProject &entry, const Project &project, const ClusterStatus &
         observeNothing(entry, {}, when);
         return;
     }
-    const RecentHealth verdict = withAlerts(verdictOf(status, when), alerts);
+    const auto interruption = std::ranges::find(alerts, AlertKind::OperationInterrupted, &Alert::kind);
+    const bool isInterrupted = interruption != alerts.end();
+    const RecentHealth verdict = isInterrupted ? withInterruption(verdictOf(status, when), *interruption, alerts)
+                                               : withAlerts(verdictOf(status, when), alerts);
+    entry.unfinished = isInterrupted ? interruption->subject : QString();
     entry.state = verdict.state;
     entry.stateText = verdict.text;
     entry.when = when;
@@ -260,10 +281,22 @@ void observe(RecentProject &entry, const Project &project, const ClusterStatus &
     entry.seen = std::move(seen);
 }
 
+void observeUnfinished(RecentProject &entry, bool hasEnded, const QDateTime &when)
+{
+    entry.unfinished = QStringLiteral("deploy");
+    entry.state = State::Warning;
+    // The second text is also true after a crash.
+    entry.stateText = hasEnded ? interruptedText(entry.unfinished) : Words::tr("Deployment not finished");
+    entry.when = when;
+    entry.whenWord = WhenWord::Ended;
+}
+
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when)
 {
     entry.state = State::Unknown;
     entry.stateText = why.isEmpty() ? wordsFor(entry.state) : why;
+    if (!entry.unfinished.isEmpty())
+        entry.stateText = QStringLiteral("%1 · %2").arg(interruptedText(entry.unfinished), entry.stateText);
     entry.when = when;
     entry.whenWord = WhenWord::Tried;
 }
@@ -283,6 +316,7 @@ QJsonObject toJson(const RecentProject &entry)
                        {QStringLiteral("production"), entry.isProduction},
                        {QStringLiteral("state"), static_cast<int>(entry.state)},
                        {QStringLiteral("state_text"), entry.stateText},
+                       {QStringLiteral("unfinished"), entry.unfinished},
                        {QStringLiteral("language"), spokenLanguage()},
                        {QStringLiteral("when"), timeText(entry.when)},
                        {QStringLiteral("when_word"), static_cast<int>(entry.whenWord)},
@@ -317,7 +351,10 @@ std::optional<RecentProject> recentProjectFrom(const QJsonObject &object)
     entry.isProduction = object.value(QLatin1String("production")).toBool();
     entry.state = state(object.value(QLatin1String("state")));
     const bool isUnderstood = object.value(QLatin1String("language")).toString(spokenLanguage()) == spokenLanguage();
-    entry.stateText = isUnderstood ? object.value(QLatin1String("state_text")).toString() : wordsFor(entry.state);
+    entry.unfinished = object.value(QLatin1String("unfinished")).toString();
+    entry.stateText = isUnderstood                 ? object.value(QLatin1String("state_text")).toString()
+                      : entry.unfinished.isEmpty() ? wordsFor(entry.state)
+                                                   : interruptedText(entry.unfinished);
     entry.when = timeFrom(object.value(QLatin1String("when")));
     entry.whenWord = static_cast<WhenWord>(std::clamp(object.value(QLatin1String("when_word")).toInt(), 0, 3));
     if (object.contains(QLatin1String("seen")))

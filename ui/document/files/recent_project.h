@@ -33,6 +33,7 @@ struct SeenCluster {
     QDateTime restoreTested{};        ///< when a restore test last passed in every repository, UTC
     bool restoreTestFailed = false;   ///< the last one
     QString diskHost{};               ///< that has the fullest filesystem
+    QString diskMount{};
     bool operator==(const SeenCluster &) const = default;
 };
 
@@ -59,7 +60,8 @@ struct RecentProject {
 
     State state = State::Waiting;
     QString stateText;
-    QDateTime when; ///< UTC; invalid = never
+    QString unfinished; ///< the ClusterOperation::kind of a run that can be resumed; "" = none
+    QDateTime when;     ///< UTC; invalid = never
     WhenWord whenWord = WhenWord::Edited;
     std::optional<SeenCluster> seen;
     QMap<qint64, State> history; ///< worst state of each cell of `historyCell` since the epoch in which somebody looked
@@ -76,6 +78,8 @@ inline constexpr int historyCells = 28;                 ///< seven days
 /// Takes over what a look at the cluster found.
 void observe(RecentProject &entry, const Project &project, const ClusterStatus &status, const ClusterFacts &facts,
              const QDateTime &when, const std::vector<Alert> &alerts = {});
+/// A deployment of this window has begun, or has ended early.
+void observeUnfinished(RecentProject &entry, bool hasEnded, const QDateTime &when);
 /// A look that reached no host.
 void observeNothing(RecentProject &entry, const QString &why, const QDateTime &when);
 

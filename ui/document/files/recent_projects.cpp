@@ -50,6 +50,7 @@ void RecentProjects::add(RecentProject entry)
             if (!entry.seen && before->when.isValid() && before->whenWord != WhenWord::Edited) {
                 entry.state = before->state;
                 entry.stateText = before->stateText;
+                entry.unfinished = before->unfinished;
                 entry.when = before->when;
                 entry.whenWord = before->whenWord;
                 entry.seen = before->seen;

@@ -98,7 +98,8 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
         words = tr("Checking…");
     else if (picture.nobodyReached)
         words = tr("Unreachable");
-    else if (picture.operation && (picture.operation->isRunning ? problems == 0 : picture.expectsOutage()))
+    else if (picture.operation
+             && (problems == 0 || (!picture.operation->isRunning && (picture.expectsOutage() || picture.undeployed))))
         words = picture.operation->isRunning ? tr("In progress") : tr("Interrupted");
     else if (picture.decommissioned)
         words = tr("Decommissioned");

@@ -229,14 +229,15 @@ QString ClusterPicture::verdict() const
     const bool isExplained = std::ranges::none_of(findings, [](const MonitorFinding &finding) {
         return finding.state == State::Problem && !finding.alert.isExpected;
     });
-    if (operation && (operation->isRunning ? isExplained : expectsOutage()))
+    if (operation && (isExplained || (!operation->isRunning && (expectsOutage() || undeployed))))
         return (operation->isRunning ? Words::tr("%1 in progress") : Words::tr("%1 interrupted")).arg(operation->title);
     if (decommissioned)
         return Words::tr("decommissioned");
     if (undeployed)
         return Words::tr("not deployed yet");
     if (leader.isEmpty())
-        return Words::tr("no leader");
+        return operation && !operation->isRunning ? Words::tr("%1 interrupted, no leader").arg(operation->title)
+                                                  : Words::tr("no leader");
     const MemberView *leading = member(leader);
     if (leading != nullptr && !leading->inProject)
         return Words::tr("the leader is not in the project");

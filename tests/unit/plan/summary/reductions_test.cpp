@@ -1,3 +1,4 @@
+#include "core/plan/recipes/stale_files.h"
 #include "core/plan/summary/plan_summary.h"
 #include "core/project/required_secrets.h"
 #include "tests/unit/plan/scenarios.h"
@@ -57,6 +58,28 @@ TEST(Reductions, ANewClusterAndAnImprovementHaveNone)
     simulation.inputs = markedInputs(simulation.project);
     EXPECT_EQ(reductionsIn(simulation), "");
     EXPECT_EQ(after([](Project &p) { p.patroni.ttl = 40; }), "");
+}
+
+TEST(Reductions, AResumedFirstDeploymentHasNone)
+{
+    Project project = fullProject();
+    project.postgres.privateDatabases = true;
+    const auto reductionsAfter = [&](qsizetype steps, bool isFinished) {
+        Simulation simulation(project);
+        simulation.run([&](const Step &) { return --steps >= 0; });
+        const ClusterRecord record =
+            withState({}, deployedState(project, simulation.inputs),
+                      {0, "id", "ada@laptop", "ada", QDateTime::currentDateTimeUtc(), isFinished});
+        FileFact &file = simulation.facts["pg1"].files[recordFile(project.cluster)];
+        file.kind = FileKind::File;
+        file.content = Secret(formatRecord(record));
+        return reductionsIn(simulation);
+    };
+    const std::vector<Step> steps = Simulation(project).plan().steps;
+    const qsizetype databases = std::ranges::find(steps, "pg1/databases", &Step::id) - steps.begin();
+    for (qsizetype done = databases - 3; done < std::ssize(steps); ++done)
+        EXPECT_EQ(reductionsAfter(done, false), "") << done;
+    EXPECT_THAT(reductionsAfter(databases + 1, true), HasSubstr("access: ")) << "the databases may be in use";
 }
 
 TEST(Reductions, OfTheStartTimeoutAndTheNumberOfStandbys)

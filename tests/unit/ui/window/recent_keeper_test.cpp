@@ -31,5 +31,25 @@ TEST(RecentKeeper, ATroubleThatIsOverLeavesTheListAtOnce)
     EXPECT_EQ(recent.find(entry.path)->state, ui::State::Ok) << recent.find(entry.path)->stateText.toStdString();
 }
 
+TEST(RecentKeeper, FollowsWhatTheHostsSayAboutAnInterruptedDeployment)
+{
+    const QTemporaryDir folder;
+    LiveSample sample(sampleProject());
+    ui::Workspace workspace(noAccess());
+    furnish(workspace, sample.project);
+    ASSERT_TRUE(workspace.document.save(folder.filePath("prod.howdah")));
+    ui::RecentProjects recent(folder.filePath("recent.ini"));
+    recent.add(ui::describeProject(sample.project, workspace.document.path()));
+    const ui::RecentKeeper keeper(workspace, recent);
+    for (const bool isFinished : {false, true}) {
+        sample.host("pg1").operations.deployment = DeploymentFact{isFinished, "ada@laptop", {}};
+        workspace.monitor.replay(sample.project, sample.samples());
+        EXPECT_EQ(recent.all().front().unfinished, isFinished ? "" : "deploy");
+        EXPECT_EQ(recent.all().front().state, isFinished ? ui::State::Ok : ui::State::Warning);
+        EXPECT_EQ(workspace.hasUnfinishedDeployment(), !isFinished);
+        EXPECT_FALSE(recent.all().front().seen.value_or(ui::SeenCluster()).diskMount.isEmpty());
+    }
+}
+
 } // namespace
 } // namespace howdah::test
