@@ -70,6 +70,7 @@ std::vector<TaskRow> TaskText::rows()
          .command = "activity", .group = monitor,
          .examples = "activity prod.howdah pg1\n"
                      "activity prod.howdah --cancel 4711"},
+        {.name = "tables", .command = "tables", .group = monitor, .examples = "tables prod.howdah --database shop"},
         {.name = "logs", .id = TaskId::Logs, .title = QT_TR_NOOP("Logs"),
          .command = "logs", .group = monitor, .examples = "logs prod.howdah pg2 --of etcd --follow"},
         {.name = "history", .command = "history", .group = monitor, .examples = "history prod.howdah"},
