@@ -64,6 +64,17 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
     return facts;
 }
 
+/// Without the settings of daily work, on which no poll depends.
+Project polledPartOf(Project project)
+{
+    project.postgres.users = {};
+    project.postgres.databases = {};
+    project.postgres.parameters = {};
+    project.postgres.clientNetworks = {};
+    project.acceptedWarnings = {};
+    return project;
+}
+
 } // namespace
 
 ClusterMonitor::ClusterMonitor(TransportFactory factory, QString knownHostsFile, QObject *parent)
@@ -102,9 +113,51 @@ void ClusterMonitor::begin(const Project &project)
 
 void ClusterMonitor::start(const Project &project)
 {
-    begin(project);
-    log_.open(ClusterJournal::of(project.id));
-    watchedSince_ = QDateTime::currentDateTimeUtc();
+    if (watch_ && project.id == project_.id && project.cluster == project_.cluster) {
+        followEdit(project);
+    } else {
+        begin(project);
+        log_.open(ClusterJournal::of(project.id));
+        watchedSince_ = QDateTime::currentDateTimeUtc();
+        startPolling();
+    }
+    Q_EMIT changed();
+}
+
+void ClusterMonitor::followEdit(const Project &project)
+{
+    const Project before = std::exchange(project_, project);
+    for (const Host &old : before.hosts) {
+        const Host *host = project.findHost(old.name);
+        const bool isSame = host != nullptr && host->address == old.address;
+        // An error says nothing about another login.
+        if (!isSame || (this->host(old.name).isLost() && project.sshOf(*host) != before.sshOf(old))) {
+            hosts_.remove(old.name);
+            facts_.remove(old.name);
+            lags_.remove(old.name);
+        }
+    }
+    status_ = clusterStatus(project_, facts_);
+    if (hasAnswers())
+        conclude();
+    else
+        alerts_.clear();
+    if (polledPartOf(before) != polledPartOf(project))
+        startPolling();
+}
+
+void ClusterMonitor::endPolling()
+{
+    ++generation_;
+    // A watch may be in the middle of connecting; the window does not wait for that.
+    if (watch_)
+        ending_.emplace_back([watch = std::move(watch_)]() mutable { watch.reset(); });
+}
+
+void ClusterMonitor::startPolling()
+{
+    endPolling();
+    historyDue_ = {};
     watch_ = std::make_unique<ClusterWatch>(project_, connect_, WatchOptions{.knownHostsFile = knownHostsFile_},
                                             [this, generation = generation_](const HostSample &sample) {
                                                 handOver(this, [this, sample, generation] {
@@ -113,7 +166,6 @@ void ClusterMonitor::start(const Project &project)
                                                 });
                                             });
     readHostHistory();
-    Q_EMIT changed();
 }
 
 void ClusterMonitor::readHostHistory()
@@ -143,15 +195,11 @@ void ClusterMonitor::replay(const Project &project, const std::vector<HostSample
 
 void ClusterMonitor::stop()
 {
-    ++generation_;
     gather_.stop();
-    if (!watch_)
-        return;
-    if (hasAnswers())
+    if (watch_ && hasAnswers())
         log_.add({JournalEntry::Kind::Watched, watchedSince_, QDateTime::currentDateTimeUtc(), {}, {}, {}});
     watchedSince_ = {};
-    // A watch may be in the middle of connecting; the window does not wait for that.
-    ending_.emplace_back([watch = std::move(watch_)]() mutable { watch.reset(); });
+    endPolling();
 }
 
 void ClusterMonitor::lookAgain()

@@ -41,7 +41,7 @@ public:
     ClusterMonitor(TransportFactory connect, QString knownHostsFile, QObject *parent = nullptr);
     ~ClusterMonitor() override;
 
-    /// Watches this project's hosts; another call begins anew.
+    /// Polls this project's hosts. After an edit of the project that is being polled, the samples of its hosts are kept.
     void start(const Project &project);
     /// Shows these samples as start() would, and asks nobody: a recording.
     void replay(const Project &project, const std::vector<HostSample> &samples);
@@ -83,6 +83,9 @@ Q_SIGNALS:
 
 private:
     void begin(const Project &project);
+    void followEdit(const Project &project);
+    void startPolling();
+    void endPolling();
     void take(const HostSample &sample);
     void conclude();
     void awaitLeadersView(const ClusterStatus &before, const QDateTime &when);

@@ -103,7 +103,7 @@ void MonitorPage::start()
     actions_->setWatching(true);
     if (workspace_.monitor.isWatching() && workspace_.monitor.project() == workspace_.document.project())
         return;
-    placed_ = false;
+    placed_ = placed_ && workspace_.monitor.project().hosts == workspace_.document.project().hosts;
     workspace_.monitor.start(workspace_.document.project());
 }
 

@@ -9,6 +9,8 @@
 
 #include <QListWidget>
 
+#include <atomic>
+
 namespace howdah::test::charts_test {
 namespace {
 
@@ -84,6 +86,45 @@ TEST(MonitorEvents, IncludeTheOperationsThatTheHostsHaveRecorded)
     EXPECT_TRUE(waitUntil([&] {
         return eventsText(monitor.events(now.addDays(-1), now)).contains("Restart pg1 (done; requested by ann@home)");
     }));
+}
+
+TEST(MonitorSamples, SurviveAnEditOfTheProjectButNotAnotherAddress)
+{
+    Project project = sampleProject();
+    project.id = newProject().id;
+    project.hosts.resize(1);
+    const auto host = std::make_shared<FakeHost>("pg1");
+    host->expect({.matches = [](const Command &) { return true; },
+                  .out = "\nhowdah-facts 1 t\n\n== t host\nclock=1\n\n== t end\n",
+                  .repeats = true});
+    std::atomic<int> logins = 0;
+    const TransportFactory factory = fakeTransportFactory({host});
+    ui::ClusterMonitor monitor(
+        [&](const HostAddress &address, const std::stop_token &stop) {
+            ++logins;
+            return factory(address, stop);
+        },
+        {});
+    monitor.start(project);
+    ASSERT_TRUE(waitUntil([&] { return monitor.answering() == 1; }));
+
+    project.postgres.users.emplace_back().name = "analyst";
+    monitor.start(project);
+    EXPECT_EQ(monitor.project(), project);
+    EXPECT_TRUE(monitor.facts().contains("pg1"));
+    const QDateTime answered = monitor.host("pg1").answered;
+    monitor.lookAgain();
+    ASSERT_TRUE(waitUntil([&] { return monitor.host("pg1").answered > answered; }));
+    EXPECT_EQ(logins, 1);
+
+    project.postgres.port = 5433;
+    monitor.start(project);
+    EXPECT_TRUE(monitor.facts().contains("pg1"));
+    EXPECT_TRUE(waitUntil([&] { return logins == 2; }));
+
+    project.hosts[0].address = "pg1.example.net";
+    monitor.start(project);
+    EXPECT_FALSE(monitor.hasAnswers());
 }
 
 } // namespace
