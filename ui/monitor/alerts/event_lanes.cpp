@@ -179,7 +179,7 @@ void EventLanes::paintTimes(QPainter &painter) const
 void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool chosen, double room) const
 {
     const Tokens &tokens = tokensOf(palette());
-    const bool isGood = event.lane == EventLane::Watched || event.lane == EventLane::Restorable;
+    const bool isGood = event.lane == EventLane::Restorable;
     const Tone tone = event.bad                         ? Tone::Problem
                       : event.lane == EventLane::Leader ? Tone::Leader
                       : isGood                          ? Tone::Ok

@@ -6,7 +6,7 @@
 
 namespace howdah::ui {
 
-/// What happened, newest first: the time line for those who read rather than look.
+/// The events, newest first.
 class EventModel final : public QAbstractTableModel {
     Q_OBJECT
 

@@ -2,14 +2,12 @@
 
 #include "core/cluster/alerts/alert_table.h"
 #include "ui/monitor/alerts/alert_model.h"
-#include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/alerts/event_model.h"
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/save_file.h"
-#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 
 #include <QClipboard>
@@ -19,7 +17,6 @@
 #include <QKeyEvent>
 #include <QLabel>
 #include <QPushButton>
-#include <QScrollArea>
 #include <QStackedWidget>
 #include <QTableView>
 #include <QVBoxLayout>
@@ -91,7 +88,6 @@ WatchPanel::WatchPanel(QWidget *parent)
       copy_(new QPushButton(tr("Cop&y"))),
       range_(new QComboBox),
       export_(new QPushButton(tr("E&xport…"))),
-      lanes_(new EventLanes({EventLane::Leader, EventLane::Members, EventLane::Backups, EventLane::Watched})),
       events_(new EventModel(this)),
       eventTable_(tableOf(events_, tr("Events")))
 {
@@ -102,8 +98,7 @@ WatchPanel::WatchPanel(QWidget *parent)
     head->setContentsMargins(10, 5, 10, 5);
     head->setSpacing(8);
     switch_->addView(Alerts, tr("&Alerts"));
-    switch_->addView(Lanes, tr("Eve&nts"));
-    switch_->addView(List, tr("List"));
+    switch_->addView(Events, tr("Eve&nts"));
     head->addWidget(switch_);
     fine_->setWordWrap(false);
     head->addWidget(fine_);
@@ -130,7 +125,6 @@ WatchPanel::WatchPanel(QWidget *parent)
     card->body()->addWidget(news_);
     setUpAlertTable();
     stack_->addWidget(alertTable_);
-    stack_->addWidget(makeEvents());
     stack_->addWidget(eventTable_);
     eventTable_->horizontalHeader()->setStretchLastSection(true);
     card->body()->addWidget(stack_, 1);
@@ -164,13 +158,6 @@ void WatchPanel::setUpAlertTable()
     header->setSectionResizeMode(AlertModel::Next, QHeaderView::Stretch);
     alertTable_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
     connect(header, &QHeaderView::sectionResized, alertTable_, &QTableView::resizeRowsToContents);
-}
-
-QWidget *WatchPanel::makeEvents()
-{
-    QScrollArea *scroll = scrolled(lanes_);
-    scroll->setFocusPolicy(Qt::NoFocus);
-    return scroll;
 }
 
 void WatchPanel::showView(View view)
@@ -270,20 +257,11 @@ void WatchPanel::followAlert()
     note_->setVisible(width() > 760 && !note_->text().isEmpty());
 }
 
-/// A new cluster's whole life would be one pixel of a day: the first view is of the shortest time that has all of the last day.
-void WatchPanel::chooseRange(const QDateTime &now)
+std::vector<ClusterEvent> WatchPanel::eventsInRange() const
 {
-    const std::vector<ClusterEvent> events = monitor_->events(now.addDays(-1), now);
-    if (rangeChosen_ || events.empty())
-        return;
-    rangeChosen_ = true;
-    QDateTime first = now;
-    for (const ClusterEvent &event : events)
-        first = std::min(first, event.from);
-    const auto fits = std::find_if(rangeHours.begin(), rangeHours.end(),
-                                   [&](int hours) { return first >= now.addSecs(-3600LL * hours); });
-    const QSignalBlocker quiet(range_);
-    range_->setCurrentIndex(std::min(2, static_cast<int>(fits - rangeHours.begin())));
+    const QDateTime now = QDateTime::fromMSecsSinceEpoch(now_, Qt::UTC);
+    const int hours = rangeHours.at(static_cast<std::size_t>(range_->currentIndex()));
+    return monitor_ == nullptr ? std::vector<ClusterEvent>() : monitor_->events(now.addSecs(-3600LL * hours), now);
 }
 
 void WatchPanel::refreshEvents()
@@ -291,13 +269,8 @@ void WatchPanel::refreshEvents()
     if (monitor_ == nullptr)
         return;
     Q_EMIT eventsShown();
-    const QDateTime now = QDateTime::fromMSecsSinceEpoch(now_, Qt::UTC);
-    chooseRange(now);
-    const QDateTime from = now.addSecs(-3600LL * rangeHours.at(static_cast<std::size_t>(range_->currentIndex())));
-    const std::vector<ClusterEvent> events = monitor_->events(from, now);
-    lanes_->setEvents(events, from, now);
     const bool first = events_->rowCount() == 0;
-    events_->setEvents(events);
+    events_->setEvents(eventsInRange());
     if (first && events_->rowCount() > 0) {
         eventTable_->resizeColumnsToContents();
         eventTable_->setColumnWidth(EventModel::What, std::max(eventTable_->columnWidth(EventModel::What), 260));
@@ -306,11 +279,9 @@ void WatchPanel::refreshEvents()
 
 void WatchPanel::exportEvents()
 {
-    const QDateTime now = QDateTime::fromMSecsSinceEpoch(now_, Qt::UTC);
-    const QDateTime from = now.addSecs(-3600LL * rangeHours.at(static_cast<std::size_t>(range_->currentIndex())));
     if (monitor_ == nullptr)
         return;
-    const QString text = eventsText(monitor_->events(from, now));
+    const QString text = eventsText(eventsInRange());
     askWhereToSave(this, tr("Export events"), QStringLiteral("%1-events.txt").arg(monitor_->project().cluster),
                    tr("Text (*.txt)"), [this, text](const QString &path) {
                        const QString why = writeText(path, text);
@@ -321,13 +292,7 @@ void WatchPanel::exportEvents()
 
 void WatchPanel::copyAll()
 {
-    if (view() == Alerts) {
-        QGuiApplication::clipboard()->setText(alerts_->asText());
-    } else if (monitor_ != nullptr) {
-        const QDateTime now = QDateTime::fromMSecsSinceEpoch(now_, Qt::UTC);
-        QGuiApplication::clipboard()->setText(eventsText(monitor_->events(
-            now.addSecs(-3600LL * rangeHours.at(static_cast<std::size_t>(range_->currentIndex()))), now)));
-    }
+    QGuiApplication::clipboard()->setText(view() == Alerts ? alerts_->asText() : eventsText(eventsInRange()));
 }
 
 } // namespace howdah::ui

@@ -15,16 +15,15 @@ class QTableView;
 namespace howdah::ui {
 
 class AlertModel;
-class EventLanes;
 class EventModel;
 class ViewSwitch;
 
-/// Below the graph: what is wrong with the cluster, each with its way out; and what happened, as lanes or as a list.
+/// Below the graph: the alerts, each with its next action, and the list of events.
 class WatchPanel final : public QWidget {
     Q_OBJECT
 
 public:
-    enum View { Alerts, Lanes, List };
+    enum View { Alerts, Events };
 
     explicit WatchPanel(QWidget *parent = nullptr);
 
@@ -48,8 +47,7 @@ protected:
 
 private:
     void setUpAlertTable();
-    QWidget *makeEvents();
-    void chooseRange(const QDateTime &now);
+    [[nodiscard]] std::vector<ClusterEvent> eventsInRange() const;
     void refreshEvents();
     void followAlert();
     void limitHeight();
@@ -70,13 +68,11 @@ private:
     QPushButton *copy_;
     QComboBox *range_;
     QPushButton *export_;
-    EventLanes *lanes_;
     EventModel *events_;
     QTableView *eventTable_;
     const ClusterMonitor *monitor_ = nullptr;
     qint64 now_ = 0;
     std::function<bool(const Alert &)> allowed_;
-    bool rangeChosen_ = false;
     bool collapsible_ = false;
 };
 

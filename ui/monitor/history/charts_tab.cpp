@@ -145,7 +145,7 @@ void ChartsTab::read()
     ChartFrame frame{since.toSecsSinceEpoch(), now.toSecsSinceEpoch(), chartSpans[chosen].step,
                      monitor_.events(since, now)};
     std::erase_if(frame.marks,
-                  [&](const ClusterEvent &event) { return event.lane == EventLane::Watched || event.from < since; });
+                  [&](const ClusterEvent &event) { return event.lane != EventLane::Leader || event.from < since; });
     work_.start([project = project_, frame](const std::stop_token &) { return readFiles(project, frame); },
                 [this, chosen](Found found) {
                     found_ = std::move(found);
@@ -164,7 +164,7 @@ void ChartsTab::showFound()
             lines, [this](const ChartLine &line) { return members_->item(line.place)->checkState() != Qt::Checked; });
         chart->setLines(std::move(lines), found_.frame);
     }
-    note_->setText(tr("One point per %1 · shaded: no data · ▾ event").arg(spanText(found_.frame.step)));
+    note_->setText(tr("One point per %1 · shaded: no data · ▾ new leader").arg(spanText(found_.frame.step)));
     trouble_->setText(found_.trouble.isEmpty() ? keeper_.trouble() : found_.trouble);
 }
 

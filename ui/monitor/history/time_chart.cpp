@@ -68,8 +68,7 @@ QString TimeChart::textAt(qint64 when) const
     QStringList happened;
     for (const ClusterEvent &mark : frame_.marks) {
         if (std::abs(mark.from.toSecsSinceEpoch() - when) <= (frame_.to - frame_.from) / 80)
-            happened << QStringLiteral("▾ ")
-                            + (mark.lane == EventLane::Backups ? tr("Backup: %1").arg(mark.text) : mark.text);
+            happened << QStringLiteral("▾ ") + mark.text;
     }
     return (text + happened.mid(0, marksTold)).join(QLatin1Char('\n'));
 }
@@ -150,18 +149,12 @@ void TimeChart::paintAxes(QPainter &painter, const QRectF &area) const
 void TimeChart::paintMarks(QPainter &painter, const QRectF &area) const
 {
     const Tokens &tokens = tokensOf(palette());
-    QMap<int, Tone> tones; // a mark a pixel, however many events there were
     for (const ClusterEvent &mark : frame_.marks) {
-        const int at = qRound(xOf(mark.from.toSecsSinceEpoch(), area));
-        if (tones.value(at, Tone::Neutral) == Tone::Neutral)
-            tones.insert(at, mark.bad ? Tone::Problem : mark.lane == EventLane::Leader ? Tone::Leader : Tone::Neutral);
-    }
-    for (auto mark = tones.cbegin(); mark != tones.cend(); ++mark) {
-        const QPointF tip(mark.key() + 0.5, area.top());
-        painter.setPen(QPen(tokens.of(*mark).line, 0, Qt::DashLine));
+        const QPointF tip(qRound(xOf(mark.from.toSecsSinceEpoch(), area)) + 0.5, area.top());
+        painter.setPen(QPen(tokens.leader.line, 0, Qt::DashLine));
         painter.drawLine(tip, QPointF(tip.x(), area.bottom()));
         painter.setPen(Qt::NoPen);
-        painter.setBrush(tokens.of(*mark).text);
+        painter.setBrush(tokens.leader.text);
         painter.drawPolygon(QPolygonF({tip, tip + QPointF(-4, -6), tip + QPointF(4, -6)}));
     }
 }

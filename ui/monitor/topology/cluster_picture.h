@@ -137,7 +137,6 @@ struct RepositoryView {
     QString place;
     QString lastBackup; ///< "last backup: diff, 01:06"
     QString lastBackupAge;
-    QString lastWal;
     QString problem;
     bool operator==(const RepositoryView &) const = default;
 };

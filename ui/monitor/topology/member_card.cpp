@@ -188,8 +188,8 @@ void MemberCard::paintStateLine(QPainter &painter, const Tokens &tokens, QRect w
     }
     QFont strong = font();
     strong.setBold(member_.state == State::Problem || (!member_.listed && !member_.age.isStale));
-    QString text = stateLine(member_);
-    if (member_.age.state != State::Ok && textWidth(text, strong) > where.width())
+    QString text = lineCount() > 1 ? stateLine(member_) : briefOf(member_).text;
+    if (member_.age.isStale && textWidth(text, strong) > where.width())
         text = member_.age.warning(); // more important than a state that may be outdated
     paintText(painter, where, text, strong, isLate ? tokens.warn.text : color);
 }
@@ -203,6 +203,15 @@ void MemberCard::paintPosition(QPainter &painter, const Tokens &tokens, QRect wh
         const int width =
             paintText(painter, where, mark, captionFont(), tokens.warn.text, Qt::ElideRight, Qt::AlignRight);
         where.setRight(where.right() - width - 8);
+    }
+    if (member_.lag && !member_.leads) {
+        // For a replica that has caught up, PostgreSQL reports the delay of the last write.
+        const bool hasDelay = member_.lagTime && *member_.lag > 0;
+        QString text = (member_.lagOverLimit ? tr("lag too high: %1") : tr("replay lag %1")).arg(lagText(member_));
+        if (hasDelay && mark.isEmpty())
+            text += QStringLiteral(", ") + durationText(member_.lagTime.value_or(0));
+        paintText(painter, where, text, font(), member_.lagOverLimit ? tokens.warn.text : color);
+        return;
     }
     if (!member_.position)
         return;

@@ -233,17 +233,12 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
         view.lastBackup = Words::tr("last: %1, %2").arg(last.type, QLocale().toString(when, u"d MMM HH:mm"));
         view.lastBackupAge = Words::tr("%1 ago").arg(durationText(std::max<qint64>(0, now - last.stopped * 1000)));
     }
-    view.lastWal = status.archivedTo;
     for (const Host &host : project.hosts) {
         const MonitoredHost &seen = monitor.host(host.name);
-        if (!seen.facts || !seen.facts->live || seen.facts->live->inRecovery)
-            continue;
-        if (!seen.facts->live->archivedWal.isEmpty())
-            view.lastWal = seen.facts->live->archivedWal;
-        if (seen.facts->live->failedWal.isEmpty())
+        if (!seen.facts || !seen.facts->live || seen.facts->live->inRecovery || seen.facts->live->failedWal.isEmpty())
             continue;
         view.state = State::Problem;
-        view.problem = Words::tr("%1 could not archive %2").arg(host.name, seen.facts->live->failedWal);
+        view.problem = Words::tr("WAL archiving fails");
     }
     return view;
 }

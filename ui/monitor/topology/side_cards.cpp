@@ -44,7 +44,7 @@ void RepositoryCard::setRepository(const RepositoryView &repository)
 
 int RepositoryCard::heightOf(const QFont &font)
 {
-    return 24 + std::max(QFontMetrics(nameFont()).height(), 20) + 2 * (QFontMetrics(font).height() + 3)
+    return 24 + std::max(QFontMetrics(nameFont()).height(), 20) + QFontMetrics(font).height() + 3
            + 2 * (QFontMetrics(captionFont()).height() + 3);
 }
 
@@ -76,13 +76,11 @@ void RepositoryCard::paintInside(QPainter &painter, const Tokens &tokens)
                   mode);
         top += QFontMetrics(font).height() + 3;
     };
-    if (height() >= heightOf(font()))
+    if (repository_.problem.isEmpty())
         next(repository_.place, captionFont(), tokens.muted, Qt::ElideMiddle);
     next(repository_.problem, font(), tokens.of(toneOf(repository_.state)).text, Qt::ElideRight);
     next(repository_.lastBackup, font(), tokens.text, Qt::ElideRight);
     next(repository_.lastBackupAge, captionFont(), tokens.muted, Qt::ElideRight);
-    if (repository_.problem.isEmpty())
-        next(repository_.lastWal, codeFont(), tokens.text, Qt::ElideMiddle);
 }
 
 void SiteCard::setSite(const OtherSiteView &site)

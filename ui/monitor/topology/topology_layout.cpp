@@ -95,12 +95,8 @@ TopologyPlaces placesFor(const ClusterPicture &picture, const QSize &room, const
             places.replicas << QRect(membersAt, margin + (i + 1) * (memberHeight + gap), memberWidth, memberHeight);
         bottom = places.replicas.last().bottom() + 1;
     }
-    int repositoryHeight = std::max(heights.repository, heights.member);
-    if (!places.compact && count > 0) // it ends above the label of the first replica
-        repositoryHeight =
-            std::min(repositoryHeight, places.replicas.first().center().y() - heights.label / 2 - leastGap - margin);
     if (picture.repository.exists)
-        places.repository = QRect(width - margin - repositoryWidth, margin, repositoryWidth, repositoryHeight);
+        places.repository = QRect(width - margin - repositoryWidth, margin, repositoryWidth, heights.repository);
 
     const int balancers = static_cast<int>(picture.balancers.size());
     const int gap = gapBetween(balancers, heights.balancer, std::min(bottom - margin, column), leastGap, 40);

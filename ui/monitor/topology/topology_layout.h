@@ -14,7 +14,6 @@ struct CardHeights {
     int line = 0; ///< a member card can omit up to two lines of this height
     int compact = 0;
     int repository = 0;
-    int label = 0; ///< with the lag, beside a replica
 };
 
 /// What the poolers add to the width of a load balancer's card.

@@ -2,8 +2,6 @@
 
 #include "ui/theme/fonts.h"
 #include "ui/widgets/glyph.h"
-#include "ui/widgets/text.h"
-#include "ui/widgets/text_line.h"
 
 #include <QCoreApplication>
 #include <QPainter>
@@ -19,30 +17,6 @@ struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::TopologyLines)
 };
 
-QString kindWord(EdgeKind kind)
-{
-    switch (kind) {
-    case EdgeKind::Synchronous: return Words::tr("synchronous");
-    case EdgeKind::Asynchronous: return Words::tr("asynchronous");
-    case EdgeKind::OutOfRotation: return Words::tr("not replicating");
-    case EdgeKind::Clients:
-    case EdgeKind::Archive:
-    case EdgeKind::Unknown: break;
-    }
-    return Words::tr("lag unknown");
-}
-
-QString lagWords(const MemberView &member)
-{
-    QString replay = Words::tr("replay lag %1").arg(lagText(member));
-    // Of one that is not behind, PostgreSQL tells the delay of its last write.
-    if (member.lagTime && member.lag.value_or(0) > 0)
-        replay += QStringLiteral(", ") + durationText(*member.lagTime);
-    return member.receiveLag && *member.receiveLag > 0
-               ? Words::tr("%1, receive lag %2").arg(replay, sizeText(*member.receiveLag))
-               : replay;
-}
-
 } // namespace
 
 LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
@@ -53,8 +27,7 @@ LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
     for (const QString &name : places.below) {
         const MemberView &member = *picture.member(name);
         lines.replicas.append({member.edge, member.lagOverLimit,
-                               member.listed && member.runs && member.outOfRotation.isEmpty(), member.outOfRotation,
-                               places.compact ? QString() : lagWords(member)});
+                               member.listed && member.runs && member.outOfRotation.isEmpty(), member.outOfRotation});
     }
     return lines;
 }
@@ -261,45 +234,7 @@ void TopologyLines::replication()
             arrow(tip, direction, look.color);
         else if (member.edge == EdgeKind::OutOfRotation)
             cross(tip - direction * 10, look.color);
-        if (!places_.compact)
-            label(member, card);
     }
-}
-
-int TopologyLines::labelHeight()
-{
-    return 2 * QFontMetrics(QFont()).height() + 12;
-}
-
-void TopologyLines::label(const LinePicture::Replica &member, const QRect &card)
-{
-    const int left = places_.trunk + 14;
-    const int width = std::min(places_.size.width() - 14 - left, 230);
-    if (width < 70)
-        return;
-    const int height = labelHeight();
-    const QRect box(left, card.center().y() - height / 2, width, height);
-    const bool known = member.edge != EdgeKind::Unknown;
-    const QColor line = member.lagOverLimit ? tokens_.warn.line : known ? tokens_.replica.line : tokens_.unknown.line;
-    along({QPointF(places_.trunk, box.center().y()), QPointF(left, box.center().y())},
-          {line, 1, known ? Qt::SolidLine : Qt::DotLine});
-    painter_.setPen(QPen(line, 1, known ? Qt::SolidLine : Qt::DashLine));
-    painter_.setBrush(tokens_.base);
-    painter_.drawRoundedRect(QRectF(box).adjusted(0.5, 0.5, -0.5, -0.5), 3, 3);
-
-    QRect text = box.adjusted(9, 6, -9, 0);
-    const auto next = [&](const QString &words, const QFont &font, const QColor &color) {
-        text.setHeight(QFontMetrics(font).height());
-        paintText(painter_, text, words, font, color);
-        text.moveTop(text.bottom() + 1);
-    };
-    const QString kind = kindWord(member.edge);
-    next(member.lagOverLimit ? Words::tr("%1, lag too high").arg(kind) : kind, boldFont(),
-         !known                ? tokens_.unknown.text
-         : member.lagOverLimit ? tokens_.warn.text
-                               : tokens_.replica.text);
-    const QString why = picture_.led ? Words::tr("not listed by Patroni") : Words::tr("no leader to compare with");
-    next(known ? member.lag : why, QFont(), known ? tokens_.text : tokens_.muted);
 }
 
 void TopologyLines::archive()

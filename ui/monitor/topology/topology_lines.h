@@ -15,7 +15,6 @@ struct LinePicture {
         bool lagOverLimit = false;
         bool serves = false;
         QString outOfRotation;
-        QString lag; ///< for its label; a compact graph has no labels
         bool operator==(const Replica &) const = default;
     };
     bool known = false; ///< who leads, or that nobody does
@@ -37,7 +36,6 @@ public:
 
     /// `rows` are the middles of each balancer's two ports, in the canvas.
     void paint(const QList<std::pair<int, int>> &rows);
-    [[nodiscard]] static int labelHeight();
 
 private:
     struct Look {
@@ -53,7 +51,6 @@ private:
     void toBalancers(const QList<std::pair<int, int>> &rows);
     void fromBalancers(const QList<std::pair<int, int>> &rows);
     void replication();
-    void label(const LinePicture::Replica &member, const QRect &card);
     [[nodiscard]] QPointF replicaEnd(int i) const; ///< where its readers' line ends
     void outLabel(const LinePicture::Replica &member, const QPointF &end);
     void archive();

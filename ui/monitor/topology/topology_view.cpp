@@ -105,8 +105,7 @@ void TopologyView::place()
     const TopologyPlaces places =
         placesFor(picture_, viewport()->size() - QSize(0, siteHeight),
                   {BalancerCard::heightOf(font(), hasVirtualIp), MemberCard::heightOf(false, font()),
-                   MemberCard::lineStep(font()), MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font()),
-                   TopologyLines::labelHeight()});
+                   MemberCard::lineStep(font()), MemberCard::heightOf(true, font()), RepositoryCard::heightOf(font())});
     const LinePicture lines = linesOf(picture_, places);
     if (places != places_ || lines != lines_)
         canvas_->update();

@@ -268,7 +268,7 @@ std::vector<Scene> monitorScenes()
         scene("monitor-events", monitoredProject, replicaIsBehind,
               [](ui::MonitorPage &page) {
                   page.showView(ui::MonitorPage::Watch);
-                  page.findChild<ui::WatchPanel *>()->showView(ui::WatchPanel::Lanes);
+                  page.findChild<ui::WatchPanel *>()->showView(ui::WatchPanel::Events);
               }),
         scene("monitor-alerts-narrow", monitoredProject, hasNoLeader,
               [](ui::MonitorPage &page) {

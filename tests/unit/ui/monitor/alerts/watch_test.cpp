@@ -1,7 +1,6 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/alerts/alert_model.h"
-#include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/alerts/event_model.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
@@ -100,11 +99,8 @@ TEST_F(Watching, TheEventsOfTheLeaderComeFromPatronisHistory)
 {
     show();
     auto *panel = page_.findChild<WatchPanel *>();
-    panel->showView(WatchPanel::Lanes);
-    auto *lanes = panel->findChild<ui::EventLanes *>();
-    lanes->setFocus();
-    QTest::keyClick(lanes, Qt::Key_End);
-    EXPECT_GE(lanes->current(), 0);
+    panel->showView(WatchPanel::Events);
+    EXPECT_GT(panel->findChild<ui::EventModel *>()->rowCount(), 0);
     const std::vector<ClusterEvent> events =
         workspace_->monitor.events(QDateTime::currentDateTimeUtc().addDays(-3), QDateTime::currentDateTimeUtc());
     EXPECT_TRUE(std::any_of(events.begin(), events.end(), [](const ClusterEvent &event) {
