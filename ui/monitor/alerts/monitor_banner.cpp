@@ -22,6 +22,24 @@ QString endOfPause(const QDateTime &promised, const QDateTime &now)
         .arg(clockText(promised, now));
 }
 
+std::optional<Alert> alertToOffer(const ClusterPicture &picture)
+{
+    for (const AlertKind kind : {AlertKind::SecondWriter, AlertKind::OperationInterrupted, AlertKind::NotDeployed}) {
+        for (const MonitorFinding &finding : picture.findings) {
+            if (finding.alert.kind == kind && (kind == AlertKind::OperationInterrupted || !finding.alert.isExpected))
+                return finding.alert;
+        }
+    }
+    return std::nullopt;
+}
+
+QString offerText(const Alert &alert)
+{
+    if (alert.kind == AlertKind::SecondWriter)
+        return MonitorBanner::tr("Stop %1…").arg(alert.host);
+    return alert.kind == AlertKind::NotDeployed ? MonitorBanner::tr("Go to Review") : resumeText(alert);
+}
+
 /// What has happened matters more than what would.
 QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
 {
@@ -129,15 +147,14 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
     chip_->setToolTip(all.join(QLatin1Char('\n')));
     whatIf_->setText(secondLine(picture, resumesAt));
     whatIf_->setVisible(!whatIf_->text().isEmpty());
+    const std::optional<Alert> offered = alertToOffer(picture);
+    // Resuming would discard the rows that only the second primary has.
+    resumable = resumable && !(offered && offered->kind == AlertKind::SecondWriter);
     resume_->setVisible(resumable);
-    const auto offered = std::ranges::find_if(picture.findings, [](const MonitorFinding &finding) {
-        return finding.alert.kind == AlertKind::OperationInterrupted
-               || (finding.alert.kind == AlertKind::NotDeployed && !finding.alert.isExpected);
-    });
-    offer_->setVisible(!resumable && offered != picture.findings.end());
-    if (offered != picture.findings.end()) {
-        offered_ = offered->alert;
-        offer_->setText(offered_.kind == AlertKind::NotDeployed ? tr("Go to Review") : resumeText(offered_));
+    offer_->setVisible(!resumable && offered.has_value());
+    if (offered) {
+        offered_ = *offered;
+        offer_->setText(offerText(offered_));
     }
 }
 

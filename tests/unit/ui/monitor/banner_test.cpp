@@ -1,5 +1,6 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "ui/monitor/alerts/monitor_banner.h"
+#include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/upgrade/upgrade_dialog.h"
 
@@ -52,6 +53,24 @@ TEST_F(Banner, AFailoverIsTheHeadlineUntilTheOldLeaderIsBack)
     workspace_->monitor.replay(sample_.project, samples);
     EXPECT_EQ(picture().headline, "");
     EXPECT_TRUE(news->isVisible());
+}
+
+TEST_F(Banner, ASecondPrimaryIsAProblemWithAStopButtonInsteadOfResume)
+{
+    sample_.pause();
+    sample_.host("pg3").patroni = sample_.host("pg1").patroni;
+    sample_.host("pg3").live = sample_.host("pg1").live;
+    show();
+    EXPECT_EQ(card("pg3")->member().state, ui::State::Problem);
+    ASSERT_EQ(offers().size(), 1);
+    std::optional<Alert> requested;
+    const auto *banner = page_.findChild<ui::MonitorBanner *>();
+    QObject::connect(banner, &ui::MonitorBanner::actionRequested, banner,
+                     [&](const Alert &alert) { requested = alert; });
+    offers().first()->click();
+    EXPECT_EQ(name(requested.value_or(Alert()).kind), "second-writer");
+    EXPECT_EQ(requested.value_or(Alert()).host, "pg3");
+    EXPECT_TRUE(ui::taskFor(requested.value_or(Alert())).has_value());
 }
 
 TEST_F(Banner, AChangeOfLeaderDuringAnUpdateIsNoFailure)
