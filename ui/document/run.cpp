@@ -57,6 +57,8 @@ void Run::start(std::shared_ptr<const ComparedPlan> compared, const Consent &con
 
 void Run::finish(RunEnd end)
 {
+    if (end.event) // the list of events shows this time too
+        began_ = end.event->from;
     end_ = std::move(end);
     Q_EMIT finished();
 }

@@ -78,6 +78,7 @@ PastRun readPastRun(const RunLogFile &file, const Project &project, const std::o
     if (event && summary.outcome == RunOutcome::Succeeded)
         end.details = QStringList{PastWords::tr("Result: %1").arg(event->outcome)};
     end.runLog = file.path;
+    end.event = event;
     return {compared, std::move(journal->events), end};
 }
 

@@ -181,10 +181,9 @@ void RunView::refreshHead()
 QString RunView::clockText(qint64 now) const
 {
     const qint64 last = timeline_.ended() != 0 ? timeline_.ended() : std::max(now, timeline_.lastEvent());
-    const QString text = tr("started %1 · %2")
-                             .arg(howdah::clockText(QDateTime::fromMSecsSinceEpoch(timeline_.started()),
-                                                    QDateTime::fromMSecsSinceEpoch(last)),
-                                  durationText(last - timeline_.started()));
+    // The event of a finished operation includes its verification, as its result does.
+    const std::optional<JournalEntry> event = run_->end().value_or(RunEnd()).event;
+    QString text = durationText(event ? event->from.msecsTo(event->to) : last - timeline_.started());
     const std::optional<Remaining> left = !run_->end() && !run_->isStopping() ? left_.at(last) : std::nullopt;
     if (!left || timeline_.outcome())
         return text;

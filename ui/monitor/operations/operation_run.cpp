@@ -99,7 +99,8 @@ void OperationRun::complete(RunEnd &end)
         end.error->hint =
             tr("The operation may still complete. Monitor keeps polling the cluster and reports it here.");
     } else if (!end.error && !isScheduled && (workflow != nullptr || end.summary.isEmpty())) {
-        end.summary = tr("Done after %1").arg(elapsedText());
+        end.summary =
+            tr("Done after %1").arg(end.event ? durationText(end.event->from.msecsTo(end.event->to)) : elapsedText());
     } else if (!end.summary.isEmpty()) {
         end.summary[0] = end.summary.at(0).toUpper();
     }

@@ -207,6 +207,9 @@ QString headlineOf(const ClusterPicture &picture, qint64 now)
                     ? Words::tr("Writes have stopped: the leader, %1, is not responding.")
                     : Words::tr("The leader, %1, is not responding; writes may have stopped."))
             .arg(picture.leader);
+    static const QString user = whoIsHere();
+    if (picture.operation && picture.operation->isRunning && picture.operation->who == user)
+        return Words::tr("%1 in progress.").arg(picture.operation->title); // the Operations panel has its start time
     return picture.operation ? operationText(*picture.operation, QDateTime::fromMSecsSinceEpoch(now)) : QString();
 }
 
