@@ -1,6 +1,7 @@
 #include "ui/monitor/restore/restore_dialog.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/project/repositories.h"
 #include "core/workflow/restore/point_in_time/restorable_stretches.h"
 #include "core/workflow/restore/recovery_workflow.h"
@@ -44,6 +45,16 @@ QString spaceNeededText(const RestoreCost &cost)
         return RestoreDialog::tr("None");
     return RestoreDialog::tr("%1 on %2 (%3), which has %4 free")
         .arg(sizeText(tightest->needed), tightest->member, tightest->mountPoint, sizeText(tightest->available));
+}
+
+QString restoreDurationText(const ClusterStatus &status, int repository, bool extracts)
+{
+    const std::optional<RestoreEstimate> estimate = restoreEstimate(status, repository);
+    if (!estimate)
+        return RestoreDialog::tr("Unknown until a restore test has measured it");
+    return withCapital((extracts ? RestoreDialog::tr("%1 for a full restore to the present, plus the recovery itself")
+                                 : RestoreDialog::tr("%1 for a full restore to the present"))
+                           .arg(restoreTimeText(*estimate)));
 }
 
 } // namespace
@@ -92,7 +103,11 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
         if (isChecked)
             replan();
     });
-    connect(target_, &TargetField::changed, this, &RestoreDialog::replan);
+    hasChosenTarget_ = moment.isValid();
+    connect(target_, &TargetField::changed, this, [this] {
+        hasChosenTarget_ = true;
+        replan();
+    });
     for (QComboBox *box : {on_, repository_, walTimeline_})
         connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::replan);
     for (QCheckBox *box : {inPlace_, badPages_})
@@ -172,6 +187,7 @@ void RestoreDialog::addEarlierRepository()
 
 void RestoreDialog::choose(Choice choice)
 {
+    hasChosenTarget_ = hasChosenTarget_ && choice != Choice::Extract;
     choices_->button(static_cast<int>(choice))->setChecked(true);
 }
 
@@ -225,6 +241,9 @@ void RestoreDialog::describe(OperationPreview &preview)
     preview.facts = {{tr("Target"), target},
                      {tr("Space needed"), spaceNeededText(picture_.cost)},
                      {tr("Method"), picture_.cost.methodText}};
+    if (const RestoreOrder order = orderFor({}); !order.earlier.isSet())
+        preview.facts.push_back({tr("Duration"), restoreDurationText(workspace().monitor.status(), order.repository,
+                                                                     choice() == Choice::Extract)});
     preview.steps = stepsOf(picture_);
     if (!picture_.found.isEmpty())
         preview.steps.prepend(tr("The plan is based on these findings:") + u'\n' + picture_.found.join(u'\n'));
@@ -254,7 +273,7 @@ void RestoreDialog::planned(ComparedPlan plan)
 void RestoreDialog::replan()
 {
     const bool extracts = choice() == Choice::Extract;
-    target_->offerDrop(extracts);
+    target_->offerDrop(extracts, !hasChosenTarget_);
     showRepository();
     const Result<RecoveryTarget> target = target_->target();
     const Result<ExtractOrder> extract = extracts ? extract_->order() : ExtractOrder();

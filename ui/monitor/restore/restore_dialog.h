@@ -60,6 +60,7 @@ private:
     QLineEdit *formerPath_;
     QLineEdit *bucketTime_;
     ExtractFields *extract_ = nullptr;
+    bool hasChosenTarget_ = false; ///< otherwise a table is recovered from before its DROP or TRUNCATE
 };
 
 } // namespace howdah::ui

@@ -113,13 +113,15 @@ void TargetField::setBackups(const std::vector<BackupStatus> &backups)
     backup_->setCurrentIndex(std::max(0, backup_->findData(selected)));
 }
 
-void TargetField::offerDrop(bool isOffered)
+void TargetField::offerDrop(bool isOffered, bool isDefault)
 {
+    const QSignalBlocker blocker(this);
     const int index = kind_->findData(static_cast<int>(TargetKind::BeforeDrop));
     if (isOffered && index < 0) {
         kind_->addItem(tr("Before DROP or TRUNCATE"), static_cast<int>(TargetKind::BeforeDrop));
+        if (isDefault)
+            setKind(TargetKind::BeforeDrop);
     } else if (!isOffered && index >= 0) {
-        const QSignalBlocker blocker(this);
         if (kind() == TargetKind::BeforeDrop)
             setKind(TargetKind::Time);
         kind_->removeItem(index);

@@ -24,7 +24,7 @@ public:
     /// Oldest first. Does not emit changed().
     void setBackups(const std::vector<BackupStatus> &backups);
     /// That kind exists only for the recovery of a table. Does not emit changed().
-    void offerDrop(bool isOffered);
+    void offerDrop(bool isOffered, bool isDefault);
     void setKind(TargetKind kind);
     /// Sets the target time or, if the target is a backup, selects the one that is nearest.
     void setTime(const QDateTime &time);

@@ -246,6 +246,7 @@ std::vector<Scene> monitorDialogScenes()
                [](ui::Workspace &workspace) {
                    auto *made = new ui::RestoreDialog(workspace);
                    made->choose(ui::RestoreDialog::Choice::Extract);
+                   made->findChild<ui::TargetField *>()->setKind(TargetKind::Time);
                    made->findChild<QLineEdit *>("extractTable")->setText("sales.orders");
                    made->findChild<QLineEdit *>("extractDestination")->setText("orders_old");
                    return made;
@@ -254,7 +255,6 @@ std::vector<Scene> monitorDialogScenes()
                [](ui::Workspace &workspace) {
                    auto *made = new ui::RestoreDialog(workspace);
                    made->choose(ui::RestoreDialog::Choice::Extract);
-                   made->findChild<ui::TargetField *>()->setKind(TargetKind::BeforeDrop);
                    made->findChild<QLineEdit *>("extractTable")->setText("orders");
                    made->findChild<QLineEdit *>("extractDestination")->setText("orders");
                    return made;

@@ -11,6 +11,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QButtonGroup>
 #include <QCalendarWidget>
 #include <QCheckBox>
 #include <QCoreApplication>
@@ -60,6 +61,7 @@ protected:
 
 TEST_F(RestoreDialogs, ACopyComesFirstAndLosesNothing)
 {
+    EXPECT_TRUE(says("Duration"));
     EXPECT_TRUE(says("and verify the result"));
     EXPECT_FALSE(says("Stop Patroni"));
     EXPECT_TRUE(canBegin());
@@ -85,13 +87,21 @@ TEST_F(RestoreDialogs, OnlyATableIsRecoveredFromBeforeItsDrop)
 {
     auto *target = dialog_->findChild<ui::TargetField *>();
     dialog_->choose(ui::RestoreDialog::Choice::Extract);
-    target->setKind(TargetKind::BeforeDrop);
+    EXPECT_EQ(target->kind(), TargetKind::BeforeDrop);
     dialog_->findChild<QLineEdit *>("extractDestination")->setText("orders");
     EXPECT_FALSE(canBegin());
     dialog_->findChild<QLineEdit *>("extractTable")->setText("orders");
     EXPECT_TRUE(canBegin());
     dialog_->choose(ui::RestoreDialog::Choice::Cluster);
     EXPECT_EQ(target->kind(), TargetKind::Time);
+}
+
+TEST_F(RestoreDialogs, ATargetThatWasChosenStaysForATable)
+{
+    auto *target = dialog_->findChild<ui::TargetField *>();
+    target->setKind(TargetKind::Latest);
+    dialog_->findChild<QButtonGroup *>()->button(static_cast<int>(ui::RestoreDialog::Choice::Extract))->click();
+    EXPECT_EQ(target->kind(), TargetKind::Latest);
 }
 
 TEST_F(RestoreDialogs, TheWholeClusterWantsItsName)
