@@ -149,6 +149,8 @@ void MainWindow::connectRuns()
     const RunResult *result = monitor_->operations().view()->result();
     connect(result, &RunResult::resumeRequested, this, resume);
     connect(result, &RunResult::kitRequested, kit_, &KitFlow::save);
+    connect(backups_, &BackupView::kitRequested, kit_, &KitFlow::save);
+    connect(kit_, &KitFlow::checked, backups_, &BackupView::setKitMissing);
     connect(flow_, &DeployFlow::started, this, [this] {
         const bool isOnDeployPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Deploy;
         if (workspace_->hasServed() && !workspace_->deployment.isScheduled())

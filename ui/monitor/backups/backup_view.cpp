@@ -61,6 +61,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
       since_(new ChipLabel),
       count_(new ChipLabel),
       tests_(new RestoreTestBar),
+      kit_(new QWidget),
       stack_(new QStackedWidget),
       none_(textLabel()),
       setUp_(new QPushButton(tr("Set &up backups…"))),
@@ -86,6 +87,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
     body()->addLayout(chips);
     body()->addWidget(tests_);
+    addKitWarning();
 
     auto *time = new Card(tr("Recent history"));
     time->setNote(tr("leaders, backups and restorable time ranges"));
@@ -134,6 +136,30 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     refresh();
 }
 
+void BackupView::addKitWarning()
+{
+    auto *chip = new ChipLabel;
+    chip->setChip(stateChip(State::Warning, tr("No recovery kit has been saved on this computer")));
+    QLabel *reason = mutedLabel(tr("A kit rebuilds the cluster if this computer and the hosts are lost."));
+    reason->setWordWrap(true);
+    auto *save = new QPushButton(tr("Save recovery kit…"));
+    connect(save, &QPushButton::clicked, this, &BackupView::kitRequested);
+    auto *row = new QHBoxLayout(kit_);
+    row->setContentsMargins(0, 0, 0, 0);
+    row->addWidget(chip);
+    row->addWidget(reason, 1);
+    row->addWidget(save);
+    kit_->setObjectName(QStringLiteral("kitMissing"));
+    kit_->hide();
+    body()->addWidget(kit_);
+}
+
+void BackupView::setKitMissing(bool isMissing)
+{
+    isKitMissing_ = isMissing;
+    refresh();
+}
+
 void BackupView::setReadOnly(bool readOnly)
 {
     readOnly_ = readOnly;
@@ -160,6 +186,7 @@ void BackupView::refresh()
                        ? tr("Could not read the repository, so the list of backups is unavailable.")
                        : tr("The repository has no backups yet, so there is nothing to restore."));
     setUp_->setVisible(!exists);
+    kit_->setVisible(isKitMissing_ && exists && !monitor.project().isForeign());
     stack_->setCurrentIndex(exists && any ? 0 : 1);
     showChips(now);
     tests_->refresh(monitor, readOnly_);

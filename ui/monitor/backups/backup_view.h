@@ -23,6 +23,7 @@ public:
     explicit BackupView(Workspace &workspace, QWidget *parent = nullptr);
 
     void setReadOnly(bool readOnly);
+    void setKitMissing(bool isMissing);
     void refresh();
 
 Q_SIGNALS:
@@ -31,15 +32,18 @@ Q_SIGNALS:
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
     void copiesRequested();
+    void kitRequested();
     void settingsRequested(); ///< schedule, retention, repository
 
 private:
+    void addKitWarning();
     void showChips(qint64 now);
     void showChosen();
     [[nodiscard]] QDateTime chosenMoment() const;
 
     Workspace &workspace_;
     bool readOnly_ = false;
+    bool isKitMissing_ = false;
     QPushButton *backUp_;
     QPushButton *restore_;
     QPushButton *settings_;
@@ -47,6 +51,7 @@ private:
     ChipLabel *since_;
     ChipLabel *count_;
     RestoreTestBar *tests_;
+    QWidget *kit_;
     QStackedWidget *stack_;
     QLabel *none_;
     QPushButton *setUp_;

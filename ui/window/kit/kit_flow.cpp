@@ -26,7 +26,10 @@ void KitFlow::save()
 {
     auto *dialog = new SaveKitDialog(workspace_, window_);
     dialog->setAttribute(Qt::WA_DeleteOnClose);
-    connect(dialog, &SaveKitDialog::saved, this, [this] { delete reminder_; });
+    connect(dialog, &SaveKitDialog::saved, this, [this] {
+        delete reminder_;
+        Q_EMIT checked(false);
+    });
     dialog->open();
 }
 
@@ -43,13 +46,16 @@ void KitFlow::check()
     if (!due_ || work_.isRunning() || workspace_.vault.status() != SecretVault::Status::Open)
         return;
     due_ = false;
+    Q_EMIT checked(false);
     if (workspace_.document.path().isEmpty())
         return;
     work_.start([project = workspace_.document.project(),
                  secrets = workspace_.vault.secrets()](const std::stop_token &) { return kitStatus(project, secrets); },
                 [this, id = workspace_.document.project().id](const KitStatus &status) {
                     delete reminder_;
-                    if (!due_ && id == workspace_.document.project().id && id != postponed_ && status.isOutOfDate())
+                    const bool isCurrent = !due_ && id == workspace_.document.project().id;
+                    Q_EMIT checked(isCurrent && !status.saved.isValid());
+                    if (isCurrent && id != postponed_ && status.isOutOfDate())
                         remind(describe(status));
                     check();
                 });

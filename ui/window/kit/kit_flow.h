@@ -21,6 +21,7 @@ public:
 
 Q_SIGNALS:
     void created(const QString &projectFile, bool isRebuild);
+    void checked(bool isMissing); ///< this computer has saved or opened no kit of the project
 
 private:
     void check();

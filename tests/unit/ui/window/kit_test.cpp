@@ -125,5 +125,21 @@ TEST_F(KitDialogs, AProjectWithAnOutdatedKitShowsAReminder)
     EXPECT_NE(window.findChild<ui::SaveKitDialog *>(), nullptr);
 }
 
+TEST_F(KitDialogs, BackupsWarnsUntilAKitIsSaved)
+{
+    project_.id = newProject().id;
+    ASSERT_TRUE(saveProject(project_, projectFile_));
+    ui::RecentProjects recent(folder_.filePath("recent.ini"));
+    ui::MainWindow window(noAccess(), recent);
+    window.openProject(projectFile_);
+    ASSERT_TRUE(waitUntil([&] { return window.hasProject(); }));
+    window.workspace().monitor.replay(project_, {});
+    const auto *warning = window.findChild<QWidget *>("kitMissing");
+    ASSERT_TRUE(waitUntil([&] { return !warning->isHidden(); }));
+    warning->findChild<QPushButton *>()->click();
+    Q_EMIT window.findChild<ui::SaveKitDialog *>()->saved();
+    EXPECT_TRUE(warning->isHidden());
+}
+
 } // namespace
 } // namespace howdah::test::window_kit_test
