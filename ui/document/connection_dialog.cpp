@@ -13,10 +13,12 @@
 
 #include <QClipboard>
 #include <QComboBox>
+#include <QFileInfo>
 #include <QFormLayout>
 #include <QGuiApplication>
 #include <QPlainTextEdit>
 #include <QPushButton>
+#include <QSettings>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -37,12 +39,24 @@ QString titleOf(ConnectionForm form)
     return ConnectionDialog::tr("Python (psycopg)");
 }
 
+QString authorityKey(const Project &project)
+{
+    return QStringLiteral("savedCertificates/") + project.id;
+}
+
 } // namespace
+
+QString savedAuthorityFile(const Project &project)
+{
+    const QString saved = QSettings().value(authorityKey(project)).toString();
+    return QFileInfo::exists(saved) ? saved : QStringLiteral("%1-ca.pem").arg(project.cluster);
+}
 
 ConnectionDialog::ConnectionDialog(Workspace &workspace, QWidget *parent, const QString &user)
     : QDialog(parent),
       workspace_(workspace),
       project_(workspace.document.project()),
+      authority_(savedAuthorityFile(project_)),
       user_(new QComboBox),
       database_(new QComboBox),
       access_(new QComboBox),
@@ -205,8 +219,10 @@ void ConnectionDialog::saveCertificate()
     askWhereToSave(this, tr("Save certificate"), QStringLiteral("%1-ca.pem").arg(project_.cluster),
                    tr("Certificates (*.pem *.crt)"), [this](const QString &path) {
                        const Result<> saved = saveAuthority(project_, workspace_.vault.secrets(), path, true);
-                       if (saved)
+                       if (saved) {
                            authority_ = path;
+                           QSettings().setValue(authorityKey(project_), path);
+                       }
                        follow();
                        if (!saved)
                            note_->setText(QStringLiteral("%1: %2").arg(saved.error().what, saved.error().hint));

@@ -12,6 +12,9 @@ class QPushButton;
 
 namespace howdah::ui {
 
+/// The file in which the dialog last saved the CA certificate, if it still exists; otherwise the name that the dialog proposes.
+[[nodiscard]] QString savedAuthorityFile(const Project &project);
+
 /// How an application connects: what it is told, its password, and the certificate by which it knows the servers.
 class ConnectionDialog final : public QDialog {
     Q_OBJECT
@@ -33,7 +36,7 @@ private:
 
     Workspace &workspace_;
     const Project project_;
-    QString authority_ = QStringLiteral("ca.pem");
+    QString authority_;
     QComboBox *user_;
     QComboBox *database_;
     QComboBox *access_;
