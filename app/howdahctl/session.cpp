@@ -27,7 +27,10 @@ Result<> requireValid(const Project &project, const QString &fileName, Purpose p
     }
     if (problems.isEmpty())
         return {};
-    return fail(ErrorKind::Usage, QStringLiteral("%1 has %2 problem(s)").arg(fileName).arg(problems.size()),
+    return fail(ErrorKind::Usage,
+                QStringLiteral("%1 has %2 %3")
+                    .arg(fileName, QString::number(problems.size()),
+                         problems.size() == 1 ? QStringLiteral("problem") : QStringLiteral("problems")),
                 QStringLiteral("correct the file; nothing was changed"), problems.join(QLatin1Char('\n')));
 }
 

@@ -137,8 +137,8 @@ std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &out
         tell(QStringLiteral("howdahctl: stopped after %1. Run %2 again to continue.").arg(done, command));
         return Interrupted;
     }
-    tell(QStringLiteral("howdahctl: %1 step(s) failed, %2 skipped, %3 done. Fix the cause, then run %4 again.")
-             .arg(run.failed)
+    tell(QStringLiteral("howdahctl: %1 failed, %2 skipped, %3 done. Fix the cause, then run %4 again.")
+             .arg(run.failed == 1 ? QStringLiteral("1 step") : QStringLiteral("%1 steps").arg(run.failed))
              .arg(run.skipped)
              .arg(run.finished)
              .arg(command));

@@ -182,7 +182,8 @@ QString RunView::clockText(qint64 now) const
 {
     const qint64 last = timeline_.ended() != 0 ? timeline_.ended() : std::max(now, timeline_.lastEvent());
     // The event of a finished operation includes its verification, as its result does.
-    const std::optional<JournalEntry> event = run_->end().value_or(RunEnd()).event;
+    const std::optional<RunEnd> &end = run_->end();
+    const std::optional<JournalEntry> event = end ? end->event : std::nullopt;
     QString text = durationText(event ? event->from.msecsTo(event->to) : last - timeline_.started());
     const std::optional<Remaining> left = !run_->end() && !run_->isStopping() ? left_.at(last) : std::nullopt;
     if (!left || timeline_.outcome())

@@ -13,8 +13,9 @@ void addDamage(const AlertSight &sight, const QString &host, const DamagedPages 
     const bool leads = host == sight.input.status.leader;
     Alert alert = alertOn(
         host, AlertKind::DamagedData, AlertLevel::Problem,
-        AlertText::tr("%1: %n corrupt page(s) detected in database %2.", nullptr, static_cast<int>(damaged.pages))
-            .arg(host, damaged.database),
+        (damaged.pages == 1 ? AlertText::tr("%1: %2 corrupt page detected in database %3.")
+                            : AlertText::tr("%1: %2 corrupt pages detected in database %3."))
+            .arg(host, QString::number(damaged.pages), damaged.database),
         AlertText::tr("checksum verification failed; the disk, the memory or another program has altered the data"),
         leads ? AlertText::tr("Switch over to a member that does not have this alert, then reinitialize %1. Keep the "
                               "last good backup.")

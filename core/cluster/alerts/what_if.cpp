@@ -107,7 +107,7 @@ const MemberStatus *winsByPosition(const ClusterStatus &status)
 
 QString quorumSentence(const HostLoss &loss)
 {
-    return Words::tr("etcd is left with %1 healthy member(s) and needs %2 for quorum")
+    return Words::tr("etcd is left with %1 of the %2 members that its quorum needs")
         .arg(loss.votersLeft)
         .arg(loss.votersNeeded);
 }

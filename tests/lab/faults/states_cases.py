@@ -61,7 +61,7 @@ CASES = [
           (status(UNHEALTHY, "{replica}", "[Pp]ermission|wrong ownership"),)),
     State("the data directory is open to everybody", state.starts_again_with(f"chmod 777 {state.DATA}", f"chmod 700 {state.DATA}"),
           (status(UNHEALTHY, "{replica}", "permission"),)),
-    State("a page of a table is damaged", state.damaged_page, (status(UNHEALTHY, "{leader}: [0-9]+ corrupt page.s. detected in database postgres"),)),
+    State("a page of a table is damaged", state.damaged_page, (status(UNHEALTHY, "{leader}: [0-9]+ corrupt pages? detected in database postgres"),)),
     # --- settings ---------------------------------------------------------------------------------------------------------------
     State("ALTER SYSTEM on one member", state.system_setting("leader", "work_mem", "1GB"), (status(HEALTHY, "Settings on {leader} differ from the cluster configuration: work_mem"), plan("Reset work_mem"))),
     State("ALTER SYSTEM turns archiving into nothing", state.system_setting("leader", "archive_command", "/bin/true"), (status(UNHEALTHY, "{leader}.*archive_command"), plan("Reset archive_command"))),

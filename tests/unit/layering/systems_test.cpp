@@ -58,5 +58,22 @@ TEST(Systems, are_known_by_name_in_few_places)
         << "need not be on the list any more";
 }
 
+// howdahctl installs no translator, so it would print "1 member(s)".
+TEST(Plurals, are_spelled_out_in_texts_that_howdahctl_prints)
+{
+    static const QRegularExpression plural(QStringLiteral(R"re((?m)^[^"/\n]*"[^"\n]*(%n |[a-z]\(s\)))re"));
+    QStringList found;
+    for (const char *folder : {"/core", "/app/howdahctl"}) {
+        QDirIterator it(sourcePath() + QLatin1String(folder), {"*.cpp"}, QDir::Files, QDirIterator::Subdirectories);
+        while (it.hasNext()) {
+            QFile file(it.next());
+            ASSERT_TRUE(file.open(QIODevice::ReadOnly));
+            if (QString::fromUtf8(file.readAll()).contains(plural))
+                found << file.fileName();
+        }
+    }
+    EXPECT_EQ(found.join('\n').toStdString(), "");
+}
+
 } // namespace
 } // namespace howdah::test::systems_test

@@ -379,13 +379,7 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     failover_->setVisible(couldLead);
     if (couldLead) {
         lossTitle_->setText(tr("If %1 is promoted").arg(host_));
-        const MemberView *old = picture.member(monitor.lastLeader());
-        loss_->setText(
-            old != nullptr && old->position && member->position && old->name != host_
-                ? tr("At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are "
-                     "unknown.")
-                      .arg(sizeText(std::max<qint64>(0, *old->position - *member->position)), old->name, old->age.text)
-                : tr("Data loss is unknown: no WAL position was recorded for the previous leader."));
+        loss_->setText(promotionLossText(picture.member(monitor.lastLeader()), *member));
         failover_->setText(tr("Fail over to %1…").arg(host_.size() > 18 ? tr("member") : host_));
         candidates_->setRows({});
         return;

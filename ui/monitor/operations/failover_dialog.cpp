@@ -54,17 +54,9 @@ QString FailoverDialog::lossText() const
 {
     const ClusterMonitor &monitor = workspace().monitor;
     const ClusterPicture picture = pictureOf(monitor, QDateTime::currentMSecsSinceEpoch());
-    const MemberView *old = picture.member(monitor.lastLeader());
     const MemberView *next = picture.member(model_.chosen());
-    if (next == nullptr)
-        return tr("No member is eligible for promotion.");
-    if (old == nullptr || !old->position || !next->position || old == next)
-        return tr("Unknown: no WAL position was recorded for the previous leader.");
-    if (*old->position <= *next->position)
-        return tr("No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.")
-            .arg(old->name, old->age.text);
-    return tr("At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.")
-        .arg(sizeText(*old->position - *next->position), old->name, old->age.text);
+    return next == nullptr ? tr("No member is eligible for promotion.")
+                           : promotionLossText(picture.member(monitor.lastLeader()), *next);
 }
 
 void FailoverDialog::update()

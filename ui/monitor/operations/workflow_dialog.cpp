@@ -40,7 +40,7 @@ WorkflowDialog::WorkflowDialog(Workspace &workspace, const Texts &texts, Source 
     pause_.setInterval(std::chrono::milliseconds(600));
     connect(&pause_, &QTimer::timeout, this, &WorkflowDialog::replan);
     if (source == Source::Hosts)
-        connect(addButton(tr("Check again")), &QPushButton::clicked, this, &WorkflowDialog::replan);
+        connect(addButton(tr("Refresh")), &QPushButton::clicked, this, &WorkflowDialog::replan);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this, source] {
         if (source == Source::Monitor && isVisible())
             replan();

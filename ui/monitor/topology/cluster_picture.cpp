@@ -322,6 +322,18 @@ QString lagText(const MemberView &member)
     return member.leads ? QString() : member.lag ? sizeText(*member.lag) : Words::tr("unknown");
 }
 
+QString promotionLossText(const MemberView *old, const MemberView &next)
+{
+    if (old == nullptr || !old->position || !next.position || old->name == next.name)
+        return Words::tr("Data loss is unknown: no WAL position was recorded for the previous leader.");
+    if (*old->position <= *next.position)
+        return Words::tr("No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.")
+            .arg(old->name, old->age.text);
+    return Words::tr(
+               "At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.")
+        .arg(sizeText(*old->position - *next.position), old->name, old->age.text);
+}
+
 QString sentenceOf(const MemberView &member)
 {
     QStringList parts{member.name, member.chip.text, word(member.state), member.stateText};

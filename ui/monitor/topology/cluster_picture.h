@@ -198,6 +198,8 @@ void doubtDeployment(ClusterPicture &picture);
 /// The whole of a member in one sentence: for screen readers and tooltips.
 [[nodiscard]] QString sentenceOf(const MemberView &member);
 [[nodiscard]] QString lagText(const MemberView &member);
+/// What is lost if `next` replaces the former leader, which is null if it is unknown.
+[[nodiscard]] QString promotionLossText(const MemberView *old, const MemberView &next);
 [[nodiscard]] Age ageOf(const MonitoredHost &host, qint64 now);
 
 } // namespace howdah::ui

@@ -30,6 +30,18 @@ void labelField(const QString &field, const QString &label, const QString &page)
         known().insert(field, {QString(label).remove(QLatin1Char('&')), page});
 }
 
+QString beneathField(QString text, const QString &field)
+{
+    if (!known().contains(field))
+        return text;
+    const QString label = withFieldLabels(field);
+    if (text.startsWith(label))
+        text.replace(0, label.size(), Words::tr("This field"));
+    // In German, this preposition changes the article.
+    return text.replace(Words::tr("in %1").arg(label), Words::tr("in this field"))
+        .replace(label, Words::tr("this field"));
+}
+
 QString withFieldLabels(const QString &text)
 {
     static const QRegularExpression field(QStringLiteral(R"(\b[a-z]+(?:\[\])?(?:[./_][a-z][a-z0-9-]*)+\b)"));

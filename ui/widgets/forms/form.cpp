@@ -162,7 +162,8 @@ std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
             continue;
         }
         auto &[texts, problem] = shown[best];
-        texts << (message.hint.isEmpty() ? message.text : QStringLiteral("%1. %2").arg(message.text, message.hint));
+        const QString text = beneathField(message.text, best);
+        texts << (message.hint.isEmpty() ? text : QStringLiteral("%1. %2").arg(text, beneathField(message.hint, best)));
         problem = problem || message.problem;
     }
     for (auto it = rows_.begin(); it != rows_.end(); ++it) {

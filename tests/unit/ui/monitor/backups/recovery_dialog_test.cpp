@@ -117,7 +117,7 @@ TEST_F(RecoveryDialogs, WhereNoHostAnswersItSaysSo)
     dialog_.replan(); // this workspace reaches nobody
     EXPECT_TRUE(waitUntil([&] { return says("Could not inspect any host"); }));
     EXPECT_FALSE(button("Recover")->isEnabled());
-    EXPECT_TRUE(button("Check again")->isEnabled());
+    EXPECT_TRUE(button("Refresh")->isEnabled());
 }
 
 TEST_F(ReadOnlyRecovery, LooksAndRecoversNothing)

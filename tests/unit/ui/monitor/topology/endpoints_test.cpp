@@ -8,6 +8,9 @@
 #include <gtest/gtest.h>
 
 #include <QComboBox>
+#include <QFileDialog>
+#include <QPushButton>
+#include <QTemporaryDir>
 
 namespace howdah::test::endpoints_test {
 namespace {
@@ -62,6 +65,25 @@ TEST_F(Endpoints, OldFiguresAreNotShown)
     EXPECT_THAT(spoken(view(0, 12'000)), showsNothing);
     sample.lose("lb1", "no response");
     EXPECT_THAT(spoken(view(0)), showsNothing);
+}
+
+TEST_F(Endpoints, TheConnectionDialogRemembersTheSavedCertificateWhileItExists)
+{
+    const QTemporaryDir folder;
+    const QString file = folder.filePath("saved.pem");
+    workspace->document.edit("x", {}, [](Project &project) { project.security.tls = true; });
+    static_cast<void>(workspace->completedSecrets());
+    {
+        const ui::ConnectionDialog dialog(*workspace);
+        for (QPushButton *button : dialog.findChildren<QPushButton *>()) {
+            if (button->text().contains("certificate"))
+                button->click();
+        }
+        Q_EMIT dialog.findChild<QFileDialog *>()->fileSelected(file);
+    }
+    EXPECT_THAT(ui::ConnectionDialog(*workspace).text().toStdString(), HasSubstr("saved.pem"));
+    ASSERT_TRUE(QFile::remove(file));
+    EXPECT_THAT(ui::ConnectionDialog(*workspace).text().toStdString(), Not(HasSubstr("saved.pem")));
 }
 
 TEST_F(Endpoints, TheConnectionDialogOffersBothRoutes)

@@ -78,7 +78,7 @@ TEST_F(MajorUpgrade, ARefusedCheckRunsNothing)
     dialog_.replan();
     ASSERT_TRUE(waitUntil([&] { return !dialog_.isPlanning(); }));
     EXPECT_FALSE(button(&dialog_, "Install and check")->isEnabled());
-    EXPECT_TRUE(button(&dialog_, "Check again")->isEnabled());
+    EXPECT_TRUE(button(&dialog_, "Refresh")->isEnabled());
 }
 
 } // namespace

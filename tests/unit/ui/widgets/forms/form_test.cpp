@@ -66,5 +66,15 @@ TEST(FieldLabels, NameAFieldAsTheWindowDoes)
               "Set “Repository” (Backups) to s3, or ask s3.example.net.");
 }
 
+TEST(FieldLabels, AreNotRepeatedBeneathTheirOwnField)
+{
+    ui::Form form("Backups");
+    form.addField("backup.path", "Path", new QLineEdit);
+    form.addField("backup.type", "Repository", new QLineEdit);
+    const QString hint = ui::withFieldLabels("Enter one in backup.path, or change backup.type.");
+    EXPECT_TRUE(form.setMessages({{"backup.path", {true, "No path", hint}}}).empty());
+    EXPECT_NE(labelSaying(form, "No path. Enter one in this field, or change “Repository” (Backups)."), nullptr);
+}
+
 } // namespace
 } // namespace howdah::test
