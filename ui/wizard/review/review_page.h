@@ -75,7 +75,8 @@ private:
     Workspace &workspace_;
     DeployGate gate_;
     std::shared_ptr<const ComparedPlan> shown_;
-    PlanSummary summary_; ///< of shown_
+    PlanSummary summary_;                  ///< of shown_
+    std::vector<SummarySection> sections_; ///< those of `summary_` that the page shows
     QDateTime comparingSince_;
 
     QPushButton *compare_;

@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/plan/context.h"
+#include "core/record/cluster_record.h"
 #include "core/run/journal/time_left.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/data_role.h"
@@ -47,6 +48,24 @@ QModelIndex mainEntryOf(const PlanModel &model, const QStringList &addedHosts, c
         }
     }
     return best;
+}
+
+/// For a cluster that exists, without the settings that its last deployment had too.
+std::vector<SummarySection> sectionsToReview(const PlanSummary &summary, const ComparedPlan &compared)
+{
+    std::vector<SummarySection> sections = sectionsOf(summary);
+    if (summary.changes.isEmpty() && !compared.plan.steps.empty())
+        return sections;
+    const std::optional<ClusterRecord> record = recordIn(compared.facts, compared.project.cluster).record;
+    if (!record)
+        return sections;
+    for (const SummarySection &old : sectionsOf(summarizePlan(record->project, compared.facts, {}))) {
+        const auto same = std::ranges::find(sections, old.title, &SummarySection::title);
+        if (same != sections.end() && !same->needsConfirmation)
+            same->lines.removeIf([&](const QString &line) { return old.lines.contains(line); });
+    }
+    std::erase_if(sections, [](const SummarySection &section) { return section.lines.isEmpty(); });
+    return sections;
 }
 
 } // namespace
@@ -96,6 +115,7 @@ void ReviewPage::showPlan()
 {
     const bool any = shown_ && shown_->isComplete();
     summary_ = any ? summarizePlan(shown_->project, shown_->facts, shown_->plan) : PlanSummary();
+    sections_ = any ? sectionsToReview(summary_, *shown_) : std::vector<SummarySection>();
     plan_->setGroups(any ? planGroups(shown_->project, shown_->plan) : std::vector<PlanGroup>{});
     const QString patroniConfig = ClusterPaths(workspace_.document.project().cluster).patroniConfig();
     const QModelIndex entry = filtered_->mapFromSource(mainEntryOf(*plan_, summary_.addedHosts, patroniConfig));
@@ -148,7 +168,7 @@ void ReviewPage::refreshSummary()
         summaryView_->setSummary(why, {});
         return;
     }
-    std::vector<SummarySection> sections = sectionsOf(summary_);
+    std::vector<SummarySection> sections = sections_;
     QStringList plan;
     if (const auto steps = static_cast<int>(shown_->plan.steps.size()); steps > 0 && !summary_.isBlocked) {
         plan << tr("%n step(s)", nullptr, steps);

@@ -43,6 +43,14 @@ std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &works
     return comparedWith(workspace, cluster.facts);
 }
 
+std::shared_ptr<ui::ComparedPlan> withLongerRetention(ui::Workspace &workspace)
+{
+    Simulation cluster = converged(workspace.document.project());
+    recordAs(cluster, "alice");
+    workspace.document.edit("Change the retention", {}, [](Project &project) { project.backup.retainDays = 35; });
+    return comparedWith(workspace, cluster.facts);
+}
+
 std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace)
 {
     ClusterFacts facts = converged(workspace.document.project()).facts;

@@ -375,6 +375,14 @@ TEST_F(ReviewPages, TheSummaryAndTheConfirmationStateReductions)
     EXPECT_TRUE(says("Reduced access – Access is removed for clients from 10.99.0.0/16."));
 }
 
+TEST_F(ReviewPages, TheSummaryOfAChangeOmitsWhatTheLastDeploymentHadToo)
+{
+    workspace->comparison.show(withLongerRetention(*workspace));
+    EXPECT_TRUE(says("retention in days: 35"));
+    EXPECT_FALSE(says("Read/write: "));
+    EXPECT_FALSE(says("Version 17"));
+}
+
 TEST_F(ReviewPages, ANewReplicaIsNamedAndItsConfigurationSelected)
 {
     workspace->comparison.show(withNewReplica(*workspace));
