@@ -50,27 +50,15 @@ class Journey:
         p.write("SSH key file", os.environ.get("HOWDAH_JOURNEY_KEY", self.ssh["key"]))
         p.focus(p.find(FIELD, "Address of pg1"))
         for name in ("pg1", "pg2", "pg3", "lb1"):
-            p.type(self.hosts[name] + "\n")  # Enter moves to the next address
+            p.type(self.hosts[name] + "\n")  # Enter moves to the next address, and in the last one starts the check
         self.tell("the cluster has a name, SSH settings and the four suggested hosts")
 
     def check_hosts(self):
         p = self.person
-        p.press("Check hosts")
-        trusted = 0
-        limit = time.monotonic() + 90
-        while not p.sees("4 of 4 hosts responded"):
-            if p.look((), "Trust this key"):
-                question = p.look((), "Trust the host key of", exact=False)
-                p.press("Trust this key")
-                trusted += 1
-                gone = time.monotonic() + 5
-                while question and p.look((), question.name) and time.monotonic() < gone:
-                    time.sleep(0.1)
-            if time.monotonic() > limit:
-                p.await_text("4 of 4 hosts responded", 1)
-            time.sleep(0.1)
-        if trusted != 4:
-            raise Lost(f"{trusted} host keys were asked about instead of 4")
+        p.find(BUTTON, "Trust these 4 keys", patience=60)
+        p.picture(self.work / "keys.png")
+        p.press("Trust these 4 keys")
+        p.await_text("4 of 4 hosts responded", 90)
         p.find(ITEM, "Hosts, OK, 4 hosts, all reached")
         p.picture(self.work / "hosts.png")
         self.tell("every host key was asked about, and every host answered")
@@ -98,7 +86,6 @@ class Journey:
         p.write("Bucket", self.s3["bucket"])
         p.write("Endpoint", self.s3["endpoint"])
         p.write("Region", self.s3["region"])
-        p.choose("bucket.endpoint (default)", "endpoint/bucket (self-hosted)")
         p.write("Custom CA certificate", self.s3["ca_file"])
         p.write("Access key", self.s3["key"])
         p.write("Secret key", "not the right one")
@@ -131,9 +118,7 @@ class Journey:
 
     def review(self):
         p = self.person
-        p.press("Next: Network")
-        p.press("Next: Alerting")
-        p.press("Next: Review")
+        p.press("Skip to Review")
         p.await_text("Create cluster journey", 60)
         p.await_text("Disks to format: pg1", 5)
         p.find(ITEM, "Review, OK", exact=False)

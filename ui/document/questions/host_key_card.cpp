@@ -51,7 +51,9 @@ HostKeyCard::HostKeyCard(QWidget *parent)
       fingerprint_(new QLineEdit),
       command_(codeLabel()),
       pasted_(new QLineEdit),
-      verdict_(textLabel())
+      verdict_(textLabel()),
+      others_(codeLabel()),
+      trustAll_(new QPushButton)
 {
     card_->addContent(why_);
     card_->addContent(fingerprintRow());
@@ -71,6 +73,7 @@ HostKeyCard::HostKeyCard(QWidget *parent)
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card_);
+    layout->addWidget(othersRow());
     setFocusProxy(compareButton_);
 
     connect(compareButton_, &QPushButton::clicked, this, [this] {
@@ -137,6 +140,41 @@ QWidget *HostKeyCard::compareRow()
     connect(pasted_, &QLineEdit::returnPressed, this, &HostKeyCard::compare);
     connect(pasted_, &QLineEdit::textEdited, this, [this] { verdict_->hide(); });
     return row;
+}
+
+/// Below the card, so that a key that arrives late moves none of its buttons.
+QWidget *HostKeyCard::othersRow()
+{
+    auto *row = new QWidget;
+    trustAll_->setObjectName(QStringLiteral("trustAll"));
+    trustAll_->setAutoDefault(true);
+    auto *layout = new QHBoxLayout(row);
+    layout->setContentsMargins(14, 0, 14, 0);
+    layout->setSpacing(10);
+    layout->addWidget(mutedLabel(tr("Also unknown:")), 0, Qt::AlignTop);
+    others_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    others_->setWordWrap(true);
+    layout->addWidget(others_, 1);
+    layout->addWidget(trustAll_, 0, Qt::AlignTop);
+    row->hide();
+    reading_.setSingleShot(true);
+    reading_.setInterval(std::chrono::seconds(1));
+    connect(&reading_, &QTimer::timeout, this, [this] { trustAll_->setEnabled(true); });
+    connect(trustAll_, &QPushButton::clicked, this, &HostKeyCard::allTrusted);
+    return row;
+}
+
+void HostKeyCard::setOthers(const std::vector<HostKeyQuestion> &others)
+{
+    QStringList lines;
+    for (const HostKeyQuestion &other : others)
+        lines << QStringLiteral("%1 (%2) %3 %4")
+                     .arg(other.host, other.address, shortType(other.keyType), other.fingerprint);
+    others_->setText(lines.join(u'\n'));
+    others_->parentWidget()->setVisible(!others.empty());
+    trustAll_->setText(tr("Trust these %1 keys").arg(others.size() + 1));
+    trustAll_->setEnabled(false);
+    reading_.start();
 }
 
 void HostKeyCard::ask(const HostKeyQuestion &question, const QString &place)

@@ -2,6 +2,7 @@
 
 #include "ui/document/questions/window_interaction.h"
 
+#include <QTimer>
 #include <QWidget>
 
 class QLabel;
@@ -22,13 +23,17 @@ public:
 
     /// `place`: "1 of 3", "" when it is the only one.
     void ask(const HostKeyQuestion &question, const QString &place);
+    /// Lists the keys of other hosts that are waiting, with a button that trusts them together with this one.
+    void setOthers(const std::vector<HostKeyQuestion> &others);
 
 Q_SIGNALS:
     void answered(bool trusted);
+    void allTrusted(); ///< this key and those of setOthers()
 
 private:
     QWidget *fingerprintRow();
     QWidget *compareRow();
+    QWidget *othersRow();
     void compare();
     void showVerdict(const QString &text, bool problem);
 
@@ -43,6 +48,9 @@ private:
     QLabel *verdict_;
     QPushButton *compareButton_;
     QPushButton *leaveOut_;
+    QLabel *others_;
+    QPushButton *trustAll_;
+    QTimer reading_; ///< runs while the list is too new to have been seen
 };
 
 } // namespace howdah::ui

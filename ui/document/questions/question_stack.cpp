@@ -9,6 +9,8 @@
 #include <QPlainTextEdit>
 #include <QVBoxLayout>
 
+#include <utility>
+
 namespace howdah::ui {
 
 QuestionStack::QuestionStack(std::shared_ptr<WindowInteraction> interaction, QWidget *parent)
@@ -23,6 +25,10 @@ QuestionStack::QuestionStack(std::shared_ptr<WindowInteraction> interaction, QWi
     hide();
 
     connect(hostKey_, &HostKeyCard::answered, this, [this](bool trusted) { interaction_->answer(shown_, trusted); });
+    connect(hostKey_, &HostKeyCard::allTrusted, this, [this] {
+        for (const quint64 question : shownKeys_)
+            interaction_->answer(question, true);
+    });
     connect(secret_, &SecretCard::answered, this,
             [this](const std::optional<Secret> &secret) { interaction_->answer(shown_, secret); });
     connect(interaction_.get(), &WindowInteraction::questionsChanged, this, &QuestionStack::follow,
@@ -57,6 +63,7 @@ void QuestionStack::follow()
         if (questions.front().id != shown_
             || (count != count_ && !hasFocus() && !isAncestorOf(QApplication::focusWidget())))
             ask(questions.front(), count);
+        listOtherKeys(questions);
         return;
     }
     const bool hadFocus = isAncestorOf(QApplication::focusWidget());
@@ -91,6 +98,25 @@ void QuestionStack::ask(const Question &question, int count)
     if (isNew)
         takeFocus(key != nullptr ? static_cast<QWidget *>(hostKey_) : secret_);
     Q_EMIT changed();
+}
+
+void QuestionStack::listOtherKeys(const std::vector<Question> &questions)
+{
+    constexpr std::size_t mostKeys = 5; // more do not fit on a small screen
+    std::vector<quint64> keys;
+    std::vector<HostKeyQuestion> others;
+    for (const Question &question : questions) {
+        const auto *key = std::get_if<HostKeyQuestion>(&question.what);
+        if (key == nullptr || keys.size() == mostKeys)
+            continue;
+        keys.push_back(question.id);
+        if (question.id != shown_)
+            others.push_back(*key);
+    }
+    if (!std::holds_alternative<HostKeyQuestion>(questions.front().what))
+        keys.clear(); // the card is hidden
+    if (std::exchange(shownKeys_, keys) != keys)
+        hostKey_->setOthers(others);
 }
 
 void QuestionStack::takeFocus(QWidget *card)

@@ -35,6 +35,7 @@ Q_SIGNALS:
 private:
     void follow();
     void ask(const Question &question, int count);
+    void listOtherKeys(const std::vector<Question> &questions);
     void takeFocus(QWidget *card);
 
     std::shared_ptr<WindowInteraction> interaction_;
@@ -43,6 +44,7 @@ private:
     QPointer<QWidget> before_; ///< had the focus until a card took it
     QString host_;
     quint64 shown_ = 0;
+    std::vector<quint64> shownKeys_; ///< the questions whose fingerprints are on the screen
     int count_ = 0;
     bool on_ = true;
 };

@@ -153,6 +153,8 @@ void RepositoryFields::chooseType()
             s3 = asAwsS3(s3);
         else if (s3.region.isEmpty() && isAwsS3(s3))
             s3.endpoint.clear(); // the user never entered it
+        if (choice == otherS3Choice && s3.endpoint.isEmpty())
+            s3.uriStyle = S3UriStyle::Path; // needs no DNS name for the bucket
         const auto remembered = otherS3Settings_.constFind(project.id);
         if (choice != otherS3Choice || remembered == otherS3Settings_.cend())
             return;
@@ -211,7 +213,7 @@ void RepositoryFields::addS3Fields()
         [](auto &it) -> auto & { return it.s3.port; });
     add(
         form_, "s3.uri_style", tr("Address style"), tr("Change the address style"),
-        choiceOf(tr("bucket.endpoint (default)"), tr("endpoint/bucket (self-hosted)")),
+        choiceOf(tr("bucket.endpoint"), tr("endpoint/bucket (self-hosted)")),
         [](auto &it) -> auto & { return it.s3.uriStyle; });
     addCaField(
         form_, "s3.ca_file", tr("Cust&om CA"), [](auto &it) -> auto & { return it.s3.caFile; });

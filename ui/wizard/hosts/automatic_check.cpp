@@ -85,6 +85,12 @@ void AutomaticCheck::checkAll()
     start({});
 }
 
+void AutomaticCheck::checkFirstTime()
+{
+    if (checkedId_ != workspace_.document.project().id && !workspace_.isBusy() && canConnect(workspace_.document))
+        checkAll();
+}
+
 void AutomaticCheck::resume()
 {
     if (checkedId_ == workspace_.document.project().id && (corrected_ || !changedHosts_.isEmpty()))

@@ -20,6 +20,8 @@ public:
 
     /// The check that the user requested: it contacts every host.
     void checkAll();
+    /// Checks all hosts if they have not been checked, and their addresses and logins are valid.
+    void checkFirstTime();
     /// Call it when the page is shown.
     void resume();
     [[nodiscard]] bool isScheduled() const { return timer_.isActive(); }

@@ -76,7 +76,7 @@ void HostsPage::buildHead()
             [this] { openPasteDialog({}); });
     connect(add("import", "document-import", tr("&Import…")), &QPushButton::clicked, this, &HostsPage::importRequested);
     check_->setObjectName(QStringLiteral("check"));
-    check_->setAutoDefault(true); // Enter in the last address moves here, and a second Enter starts the check
+    check_->setAutoDefault(true); // Enter in the last address moves here
     addToHead(check_);
     check_->setMinimumWidth(check_->sizeHint().width()); // the buttons beside it stay in place when it becomes Stop
     connect(check_, &QPushButton::clicked, this, &HostsPage::toggleCheck);
@@ -112,7 +112,10 @@ void HostsPage::buildBody()
 
     connect(table_, &HostTable::optionsRequested, this, &HostsPage::openOptions);
     connect(table_, &HostTable::listPasted, this, &HostsPage::pasteHosts);
-    connect(table_, &HostTable::lastAddressEntered, check_, qOverload<>(&QWidget::setFocus));
+    connect(table_, &HostTable::lastAddressEntered, this, [this] {
+        check_->setFocus();
+        automatic_->checkFirstTime();
+    });
     connect(table_, &HostTable::removalRequested, this, [this](int row) {
         takeTyped(*window());
         workspace_.document.edit(tr("Remove host"), {}, [row](Project &project) { removeHosts(project, {row}); });

@@ -252,7 +252,7 @@ TEST(SetupView, BackAndNextStayInPlace)
         QCoreApplication::processEvents();
         QList<QRect> places;
         for (const QPushButton *button : view.findChildren<QPushButton *>()) {
-            if (button->isVisible() && button->text() != "Show problem")
+            if (button->isVisible() && button->text() != "Show problem" && button->text() != "Skip to Review")
                 places << QRect(button->mapTo(&view, QPoint()), button->size());
         }
         ASSERT_EQ(places.size(), 2);

@@ -1,6 +1,7 @@
 #include "ui/wizard/hosts/automatic_check.h"
 
 #include "tests/unit/ui/wizard_hosts/situations.h"
+#include "ui/wizard/hosts/host_table.h"
 #include "ui/wizard/hosts/hosts_page.h"
 
 #include <gtest/gtest.h>
@@ -61,6 +62,19 @@ TEST_F(AutomaticCheckTest, ContactsNoHostBeforeTheFirstCheck)
 {
     edit([](Project &project) { project.ssh.user = "admin"; });
     EXPECT_FALSE(isScheduled());
+}
+
+TEST_F(AutomaticCheckTest, EnterInTheLastAddressStartsOnlyTheFirstCheck)
+{
+    const Project complete = workspace.document.project();
+    edit([](Project &project) { project.hosts[1].address.clear(); });
+    Q_EMIT page->findChild<HostTable *>()->lastAddressEntered();
+    EXPECT_FALSE(workspace.check.isRunning());
+    edit([&](Project &project) { project = complete; });
+    Q_EMIT page->findChild<HostTable *>()->lastAddressEntered();
+    EXPECT_EQ(awaitCheck().size(), 4);
+    Q_EMIT page->findChild<HostTable *>()->lastAddressEntered();
+    EXPECT_FALSE(workspace.check.isRunning()) << "a refused login is not repeated";
 }
 
 TEST_F(AutomaticCheckTest, RetriesOnlyTheLoginThatWasCorrected)

@@ -68,6 +68,25 @@ TEST_F(QuestionsTest, TrustingAnswersTheWorker)
     EXPECT_TRUE(waitUntil([&] { return !stack->isVisible(); }));
 }
 
+TEST_F(QuestionsTest, SeveralKeysAreTrustedTogetherOnlyIfTheyWereShown)
+{
+    askHostKey();
+    auto *all = child<QPushButton>("trustAll");
+    EXPECT_FALSE(all->isVisible());
+    questions.hostKey("pg1", "pg1.example.net");
+    ASSERT_TRUE(waitUntil([&] { return all->isVisible() && all->isEnabled(); }));
+    for (const char *host : {"pg2", "pg4", "pg5", "lb1"})
+        questions.hostKey(host, host);
+    ASSERT_TRUE(waitUntil([&] { return all->text().contains("5"); }));
+    EXPECT_FALSE(all->isEnabled()) << "the list has just changed";
+    ASSERT_TRUE(waitUntil([&] { return all->isEnabled(); }));
+    all->click();
+    for (std::size_t i = 0; i < 5; ++i)
+        EXPECT_EQ(questions.trusted(i), true);
+    EXPECT_TRUE(waitUntil([&] { return stack->host() == "lb1"; }));
+    EXPECT_EQ(workspace->interaction->questions().size(), 1U);
+}
+
 TEST_F(QuestionsTest, LeavingOutIsNoAlarm)
 {
     askHostKey();
