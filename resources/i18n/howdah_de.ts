@@ -103,6 +103,10 @@
         <source>Last successful connection: %1.</source>
         <translation>Letzte erfolgreiche Verbindung: %1.</translation>
     </message>
+    <message>
+        <source>The standby site streams WAL from the primary site, and each queries the other’s Patroni. Only this direction is tested.</source>
+        <translation>Der Standby-Standort empfängt WAL vom Primärstandort, und jeder fragt das Patroni des anderen ab. Nur diese Richtung wird getestet.</translation>
+    </message>
 </context>
 <context>
     <name>HostList</name>
@@ -535,6 +539,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>%1 is not in the project</source>
         <translation>%1 ist nicht im Projekt</translation>
     </message>
+    <message>
+        <source>%1 interrupted</source>
+        <translation>%1 unterbrochen</translation>
+    </message>
+    <message>
+        <source>Deployment not finished</source>
+        <translation>Bereitstellung nicht abgeschlossen</translation>
+    </message>
 </context>
 <context>
     <name>SecretsText</name>
@@ -945,19 +957,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>keine Bereitstellung bekannt</translation>
     </message>
     <message>
-        <source>optional; only the owners</source>
-        <translation>optional; nur die Eigentümer</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n user(s)</source>
-        <translation>
-            <numerusform>%n Benutzer</numerusform>
-            <numerusform>%n Benutzer</numerusform>
-        </translation>
+        <source>interrupted; can be resumed</source>
+        <translation>unterbrochen; fortsetzbar</translation>
     </message>
     <message>
-        <source>Databases and users</source>
-        <translation>Datenbanken und Benutzer</translation>
+        <source>Databases</source>
+        <translation>Datenbanken</translation>
+    </message>
+    <message>
+        <source>Parameters</source>
+        <translation>Parameter</translation>
     </message>
 </context>
 <context>
@@ -1015,10 +1024,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 Verbindungen aus allen Client-Netzwerken erlauben</translation>
     </message>
     <message>
-        <source>Allow %1 to connect from %2</source>
-        <translation>%1 Verbindungen von %2 erlauben</translation>
-    </message>
-    <message>
         <source>%1 can connect only from %2, and not through HAProxy&apos;s ports. Open sessions continue.</source>
         <translation>%1 kann sich nur von %2 verbinden, und nicht über die Ports von HAProxy. Offene Sitzungen bleiben bestehen.</translation>
     </message>
@@ -1045,6 +1050,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Database %1 admits only its owner, its users, and roles that were granted CONNECT. PUBLIC also loses TEMPORARY, and CREATE in the schema public.</source>
         <translation>Die Datenbank %1 lässt nur ihren Eigentümer, ihre Benutzer und Rollen mit dem Privileg CONNECT zu. PUBLIC verliert auch TEMPORARY sowie CREATE im Schema public.</translation>
+    </message>
+    <message>
+        <source>Allow %1 to connect from %2, but not through HAProxy&apos;s ports</source>
+        <translation>%1 darf sich von %2 aus verbinden, aber nicht über die Ports von HAProxy</translation>
     </message>
 </context>
 <context>
@@ -3891,6 +3900,330 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Create or mount it on %1, then run the restore test again.</source>
         <translation>Legen Sie es auf %1 an oder hängen Sie es ein, und wiederholen Sie dann den Wiederherstellungstest.</translation>
+    </message>
+    <message>
+        <source>read the index statistics</source>
+        <translation>Indexstatistiken lesen</translation>
+    </message>
+    <message>
+        <source>Database “%1” does not exist on %2</source>
+        <translation>Datenbank „%1“ existiert auf %2 nicht</translation>
+    </message>
+    <message>
+        <source>Database “%1” on %2 does not allow connections</source>
+        <translation>Datenbank „%1“ auf %2 erlaubt keine Verbindungen</translation>
+    </message>
+    <message>
+        <source>choose one of these databases: %1</source>
+        <translation>wählen Sie eine dieser Datenbanken: %1</translation>
+    </message>
+    <message>
+        <source>Could not read the table statistics: the cluster has no leader</source>
+        <translation>Konnte die Tabellenstatistiken nicht lesen: Der Cluster hat keinen Leader</translation>
+    </message>
+    <message>
+        <source>try again when a member is the leader</source>
+        <translation>versuchen Sie es erneut, wenn ein Mitglied Leader ist</translation>
+    </message>
+    <message>
+        <source>read the table statistics</source>
+        <translation>Tabellenstatistiken lesen</translation>
+    </message>
+    <message>
+        <source>Member %1 is not in the project</source>
+        <translation>Mitglied %1 ist nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>open the current project file, or add the host</source>
+        <translation>öffnen Sie die aktuelle Projektdatei, oder fügen Sie den Host hinzu</translation>
+    </message>
+    <message>
+        <source>Member %1 is unreachable</source>
+        <translation>Mitglied %1 ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>try again when its host responds</source>
+        <translation>versuchen Sie es erneut, wenn sein Host antwortet</translation>
+    </message>
+    <message>
+        <source>a session has locked a system catalog; try again when it has ended</source>
+        <translation>eine Sitzung hat einen Systemkatalog gesperrt; versuchen Sie es erneut, wenn sie beendet ist</translation>
+    </message>
+    <message>
+        <source>the time limit was reached; try again when the server is less busy</source>
+        <translation>das Zeitlimit wurde erreicht; versuchen Sie es erneut, wenn der Server weniger ausgelastet ist</translation>
+    </message>
+    <message>
+        <source>Could not parse the table statistics of %1</source>
+        <translation>Konnte die Tabellenstatistiken von %1 nicht auswerten</translation>
+    </message>
+    <message>
+        <source>list the databases and old transactions</source>
+        <translation>Datenbanken und alte Transaktionen auflisten</translation>
+    </message>
+    <message>
+        <source>total of its partitions (%1)</source>
+        <translation>Summe ihrer Partitionen (%1)</translation>
+    </message>
+    <message>
+        <source>vacuum overdue</source>
+        <translation>Vacuum überfällig</translation>
+    </message>
+    <message>
+        <source>dead TOAST rows: %1</source>
+        <translation>tote TOAST-Zeilen: %1</translation>
+    </message>
+    <message>
+        <source>freezing overdue</source>
+        <translation>Einfrieren überfällig</translation>
+    </message>
+    <message>
+        <source>multixact age %1</source>
+        <translation>Multixact-Alter %1</translation>
+    </message>
+    <message>
+        <source>vacuum is running</source>
+        <translation>Vacuum läuft</translation>
+    </message>
+    <message>
+        <source>autovacuum off</source>
+        <translation>Autovacuum aus</translation>
+    </message>
+    <message>
+        <source>statistics incomplete</source>
+        <translation>Statistiken unvollständig</translation>
+    </message>
+    <message>
+        <source>%1 ago</source>
+        <translation>vor %1</translation>
+    </message>
+    <message>
+        <source>This database has no tables.</source>
+        <translation>Diese Datenbank hat keine Tabellen.</translation>
+    </message>
+    <message>
+        <source>Growth is measured from this computer’s reading at %1, %2 ago.</source>
+        <translation>Das Wachstum bezieht sich auf die Messung dieses Computers von %1 (vor %2).</translation>
+    </message>
+    <message>
+        <source>Growth is measured from this reading on, and shown with the next one.</source>
+        <translation>Das Wachstum wird ab dieser Messung ermittelt und bei der nächsten angezeigt.</translation>
+    </message>
+    <message>
+        <source>Tables: %1. Sizes include indexes and TOAST; row counts are estimates.</source>
+        <translation>Tabellen: %1. Die Größen enthalten Indexe und TOAST; die Zeilenzahlen sind Schätzungen.</translation>
+    </message>
+    <message>
+        <source>No table has grown.</source>
+        <translation>Keine Tabelle ist gewachsen.</translation>
+    </message>
+    <message>
+        <source>This computer has no earlier reading.</source>
+        <translation>Dieser Computer hat keine frühere Messung.</translation>
+    </message>
+    <message>
+        <source>Only the 1,000 largest tables are compared.</source>
+        <translation>Nur die 1.000 größten Tabellen werden verglichen.</translation>
+    </message>
+    <message>
+        <source>No dead rows have been counted.</source>
+        <translation>Es wurden keine toten Zeilen gezählt.</translation>
+    </message>
+    <message>
+        <source>Autovacuum starts when the dead rows exceed the threshold. A table is overdue above twice that and above 10,000, or above the threshold if autovacuum is off.</source>
+        <translation>Autovacuum startet, wenn die toten Zeilen den Schwellenwert übersteigen. Überfällig ist eine Tabelle über dem Doppelten und über 10.000, bei ausgeschaltetem Autovacuum schon über dem Schwellenwert.</translation>
+    </message>
+    <message>
+        <source>XID age is the number of transactions since the oldest unfrozen one. PostgreSQL stops accepting writes at about 2.1 billion.</source>
+        <translation>Das XID-Alter ist die Zahl der Transaktionen seit der ältesten nicht eingefrorenen. Bei etwa 2,1 Milliarden nimmt PostgreSQL keine Schreibzugriffe mehr an.</translation>
+    </message>
+    <message>
+        <source>unused</source>
+        <translation>ungenutzt</translation>
+    </message>
+    <message>
+        <source>being built concurrently</source>
+        <translation>wird nebenläufig erstellt</translation>
+    </message>
+    <message>
+        <source>invalid: attach a valid index for each partition</source>
+        <translation>ungültig: Hängen Sie für jede Partition einen gültigen Index an</translation>
+    </message>
+    <message>
+        <source>invalid: drop it, and create it again if it is needed</source>
+        <translation>ungültig: Löschen Sie ihn, und erstellen Sie ihn bei Bedarf neu</translation>
+    </message>
+    <message>
+        <source>Unused indexes are unknown, because the primary site is not read.</source>
+        <translation>Ungenutzte Indexe sind unbekannt, weil der Primärstandort nicht gelesen wird.</translation>
+    </message>
+    <message>
+        <source>Unused indexes are unknown, because the index scans on %1 could not be read.</source>
+        <translation>Ungenutzte Indexe sind unbekannt, weil die Index-Scans auf %1 nicht gelesen werden konnten.</translation>
+    </message>
+    <message>
+        <source>Unused means not scanned on %1 since %2, %3 ago. Indexes for constraints, foreign keys and replica identities never count as unused.</source>
+        <translation>Ungenutzt heißt: kein Scan auf %1 seit %2 (vor %3). Indexe für Constraints, Fremdschlüssel und Replik-Identitäten gelten nie als ungenutzt.</translation>
+    </message>
+    <message>
+        <source>Scans at the other site are not counted.</source>
+        <translation>Scans am anderen Standort werden nicht gezählt.</translation>
+    </message>
+    <message>
+        <source>Only the 1,000 largest candidates are checked.</source>
+        <translation>Nur die 1.000 größten Kandidaten werden geprüft.</translation>
+    </message>
+    <message>
+        <source>Index</source>
+        <translation>Index</translation>
+    </message>
+    <message>
+        <source>Table</source>
+        <translation>Tabelle</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
+    </message>
+    <message>
+        <source>State</source>
+        <translation>Zustand</translation>
+    </message>
+    <message>
+        <source>No unused or invalid indexes were found.</source>
+        <translation>Es wurden keine ungenutzten oder ungültigen Indexe gefunden.</translation>
+    </message>
+    <message>
+        <source>No invalid indexes were found.</source>
+        <translation>Es wurden keine ungültigen Indexe gefunden.</translation>
+    </message>
+    <message>
+        <source>Growth</source>
+        <translation>Wachstum</translation>
+    </message>
+    <message>
+        <source>Rows</source>
+        <translation>Zeilen</translation>
+    </message>
+    <message>
+        <source>Dead rows</source>
+        <translation>Tote Zeilen</translation>
+    </message>
+    <message>
+        <source>Threshold</source>
+        <translation>Schwellenwert</translation>
+    </message>
+    <message>
+        <source>Last vacuum</source>
+        <translation>Letztes Vacuum</translation>
+    </message>
+    <message>
+        <source>Last analyze</source>
+        <translation>Letztes Analyze</translation>
+    </message>
+    <message>
+        <source>XID age</source>
+        <translation>XID-Alter</translation>
+    </message>
+    <message>
+        <source>Remarks</source>
+        <translation>Hinweise</translation>
+    </message>
+    <message>
+        <source>The first %1 are shown.</source>
+        <translation>Die ersten %1 werden angezeigt.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 more</source>
+        <translation>%1 und %2 weitere</translation>
+    </message>
+    <message>
+        <source>Session %1 (%2@%3) has been in a transaction for %4 and holds back vacuum (transaction ID age %5). End the transaction, or terminate the session in Activity.</source>
+        <translation>Sitzung %1 (%2@%3) ist seit %4 in einer Transaktion und hält Vacuum auf (Transaktions-ID-Alter %5). Beenden Sie die Transaktion, oder beenden Sie die Sitzung unter Aktivität.</translation>
+    </message>
+    <message>
+        <source>Prepared transaction “%1” in database %2 has been open for %3 and holds back vacuum (transaction ID age %4). Run COMMIT PREPARED or ROLLBACK PREPARED there.</source>
+        <translation>Die vorbereitete Transaktion „%1“ in Datenbank %2 ist seit %3 offen und hält Vacuum auf (Transaktions-ID-Alter %4). Führen Sie dort COMMIT PREPARED oder ROLLBACK PREPARED aus.</translation>
+    </message>
+    <message>
+        <source>Standby %1 holds back vacuum through hot_standby_feedback (transaction ID age %2). Look for a long transaction there.</source>
+        <translation>Standby %1 hält Vacuum durch hot_standby_feedback auf (Transaktions-ID-Alter %2). Suchen Sie dort nach einer langen Transaktion.</translation>
+    </message>
+    <message>
+        <source>Replication slot %1 holds back vacuum (transaction ID age %2). Let its consumer catch up, or drop the slot.</source>
+        <translation>Replikations-Slot %1 hält Vacuum auf (Transaktions-ID-Alter %2). Lassen Sie seinen Konsumenten aufholen, oder löschen Sie den Slot.</translation>
+    </message>
+    <message>
+        <source>Replication slot %1 holds back vacuum of the system catalogs (transaction ID age %2). Let its consumer catch up, or drop the slot.</source>
+        <translation>Replikations-Slot %1 hält Vacuum der Systemkataloge auf (Transaktions-ID-Alter %2). Lassen Sie seinen Konsumenten aufholen, oder löschen Sie den Slot.</translation>
+    </message>
+    <message>
+        <source>Overdue for freezing: %1. End whatever holds back vacuum, then run VACUUM (FREEZE) there.</source>
+        <translation>Einfrieren überfällig: %1. Beenden Sie, was Vacuum aufhält, und führen Sie dann dort VACUUM (FREEZE) aus.</translation>
+    </message>
+    <message>
+        <source>Autovacuum cannot freeze a temporary table. End the session that owns it.</source>
+        <translation>Autovacuum kann eine temporäre Tabelle nicht einfrieren. Beenden Sie die Sitzung, der sie gehört.</translation>
+    </message>
+    <message>
+        <source>Too many dead rows: %1. End whatever holds back vacuum, then run VACUUM there.</source>
+        <translation>Zu viele tote Zeilen: %1. Beenden Sie, was Vacuum aufhält, und führen Sie dann dort VACUUM aus.</translation>
+    </message>
+    <message>
+        <source>Autovacuum is off. Set the parameter autovacuum to on.</source>
+        <translation>Autovacuum ist aus. Setzen Sie den Parameter autovacuum auf on.</translation>
+    </message>
+    <message>
+        <source>Autovacuum is off for %1. To enable it, run ALTER TABLE … RESET (autovacuum_enabled, toast.autovacuum_enabled).</source>
+        <translation>Autovacuum ist für %1 aus. Um es einzuschalten, führen Sie ALTER TABLE … RESET (autovacuum_enabled, toast.autovacuum_enabled) aus.</translation>
+    </message>
+    <message>
+        <source>Earlier dead rows are not counted for %1, so autovacuum ignores them. Run ANALYZE in this database.</source>
+        <translation>Frühere tote Zeilen sind für %1 nicht gezählt, daher ignoriert Autovacuum sie. Führen Sie in dieser Datenbank ANALYZE aus.</translation>
+    </message>
+    <message>
+        <source>Other databases are overdue for freezing: %1.</source>
+        <translation>In anderen Datenbanken ist das Einfrieren überfällig: %1.</translation>
+    </message>
+    <message>
+        <source>Vacuum is behind with freezing in %1</source>
+        <translation>Vacuum ist in %1 mit dem Einfrieren im Rückstand</translation>
+    </message>
+    <message>
+        <source>Whether vacuum keeps up in %1 is unknown</source>
+        <translation>Ob Vacuum in %1 Schritt hält, ist unbekannt</translation>
+    </message>
+    <message>
+        <source>Vacuum does not keep up in %1</source>
+        <translation>Vacuum hält in %1 nicht Schritt</translation>
+    </message>
+    <message>
+        <source>Vacuum is held back in %1, but no table is overdue yet</source>
+        <translation>Vacuum wird in %1 aufgehalten, aber noch ist keine Tabelle überfällig</translation>
+    </message>
+    <message>
+        <source>No table in %1 is known to be overdue, but the statistics are incomplete</source>
+        <translation>In %1 ist keine überfällige Tabelle bekannt, aber die Statistiken sind unvollständig</translation>
+    </message>
+    <message>
+        <source>Vacuum keeps up in %1</source>
+        <translation>Vacuum hält in %1 Schritt</translation>
+    </message>
+    <message>
+        <source>Transaction ID age %1 (autovacuum freezes at %2), multixact age %3.</source>
+        <translation>Transaktions-ID-Alter %1 (Autovacuum friert ab %2 ein), Multixact-Alter %3.</translation>
+    </message>
+    <message>
+        <source>The statistics cover what %1 has done as the leader since %2.</source>
+        <translation>Die Statistiken erfassen, was %1 seit %2 als Leader getan hat.</translation>
+    </message>
+    <message>
+        <source>%1 is a standby. Vacuum runs on the primary site, so check it there.</source>
+        <translation>%1 ist ein Standby. Vacuum läuft am Primärstandort; prüfen Sie es dort.</translation>
+    </message>
+    <message>
+        <source>The parameter track_counts is off, so dead rows are not counted and autovacuum does not run. Set it to on.</source>
+        <translation>Der Parameter track_counts ist aus, daher werden tote Zeilen nicht gezählt, und Autovacuum läuft nicht. Setzen Sie ihn auf on.</translation>
     </message>
 </context>
 <context>
@@ -13687,6 +14020,18 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Incremental backups are no longer scheduled.</source>
         <translation>Inkrementelle Backups sind nicht mehr geplant.</translation>
     </message>
+    <message>
+        <source>While this is the standby site, no port accepts writes</source>
+        <translation>Solange dies der Standby-Standort ist, nimmt kein Port Schreibzugriffe an</translation>
+    </message>
+    <message>
+        <source>Resume the deployment of cluster %1</source>
+        <translation>Bereitstellung des Clusters %1 fortsetzen</translation>
+    </message>
+    <message>
+        <source>A rolling restart is required afterward, for %1</source>
+        <translation>Danach ist ein rollierender Neustart nötig, für %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Platform</name>
@@ -14811,6 +15156,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>this host has %1 but %2 has %3, and these versions can sort text differently in locale %4: after a switchover or failover, index scans can miss existing rows</source>
         <translation>dieser Host hat %1, aber %2 hat %3, und diese Versionen können Text in der Locale %4 unterschiedlich sortieren: Nach einer Umschaltung oder einem Failover können Index-Scans vorhandene Zeilen übersehen</translation>
+    </message>
+    <message>
+        <source>check that %1 is running, and allow TCP port %2 between the sites in both directions; the firewalls that Howdah manages are opened when it updates %3</source>
+        <translation>Prüfen Sie, ob %1 läuft, und erlauben Sie TCP-Port %2 zwischen den Standorten in beiden Richtungen; die von Howdah verwalteten Firewalls werden beim Aktualisieren von %3 geöffnet</translation>
     </message>
 </context>
 <context>
@@ -18241,10 +18590,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Pausierte TimescaleDB-Jobs: %1. Setzen Sie sie mit alter_job() fort.</translation>
     </message>
     <message>
-        <source>A foreign key is incomplete (%1). To complete it, run: %2</source>
-        <translation>Ein Fremdschlüssel ist unvollständig (%1). Um ihn zu vervollständigen, führen Sie aus: %2</translation>
-    </message>
-    <message>
         <source>Recover %1 as of %2</source>
         <translation>%1 wiederherstellen (Stand: %2)</translation>
     </message>
@@ -18693,16 +19038,8 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Ebenfalls erhalten bleiben: eingehängte Dateisysteme, Pakete, die Dateien von PostgreSQL in %1 sowie das Projekt und die Secrets auf diesem Computer.</translation>
     </message>
     <message>
-        <source>%1 has the newest data. To start it there, run: %2</source>
-        <translation>%1 hat die neuesten Daten. Um den Server dort zu starten, führen Sie aus: %2</translation>
-    </message>
-    <message>
         <source>Backups kept in: %1</source>
         <translation>Backups aufbewahrt in: %1</translation>
-    </message>
-    <message>
-        <source>%1 on the PostgreSQL hosts gives access to them. To restore one, run: %2</source>
-        <translation>%1 auf den PostgreSQL-Hosts ermöglicht den Zugriff darauf. Um eines wiederherzustellen, führen Sie aus: %2</translation>
     </message>
     <message>
         <source>Stop and disable the backups and restore tests</source>
@@ -20203,10 +20540,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Upgrade nicht möglich: die WAL-Archivierung auf %1 ist im Rückstand</translation>
     </message>
     <message>
-        <source>To create %1 again, run: %2</source>
-        <translation>Um %1 neu anzulegen, führen Sie aus: %2</translation>
-    </message>
-    <message>
         <source>These objects depended on the table, and were not recovered: %1.</source>
         <translation>Diese Objekte hingen von der Tabelle ab und wurden nicht wiederhergestellt: %1.</translation>
     </message>
@@ -21477,6 +21810,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>If transactions lock thousands of tables or partitions, set it to {detail} in postgres.parameters, deploy and restart first.</source>
         <translation>Falls Transaktionen Tausende Tabellen oder Partitionen sperren, setzen Sie den Wert in postgres.parameters auf {detail}, und führen Sie zuerst eine Bereitstellung und einen Neustart aus.</translation>
+    </message>
+    <message>
+        <source>%1 has the newest data. To start it there, run:</source>
+        <translation>%1 hat die neuesten Daten. Um den Server dort zu starten, führen Sie aus:</translation>
+    </message>
+    <message>
+        <source>%1 on the PostgreSQL hosts gives access to the backups. To restore one, run:</source>
+        <translation>%1 auf den PostgreSQL-Hosts gewährt Zugriff auf die Backups. Um eines wiederherzustellen, führen Sie aus:</translation>
+    </message>
+    <message>
+        <source>A foreign key is incomplete (%1). To complete it, run:</source>
+        <translation>Ein Fremdschlüssel ist unvollständig (%1). Um ihn zu vervollständigen, führen Sie aus:</translation>
+    </message>
+    <message>
+        <source>To create %1 again, run:</source>
+        <translation>Um %1 neu anzulegen, führen Sie aus:</translation>
     </message>
 </context>
 <context>
@@ -23625,10 +23974,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Älteste Transaktion: Sitzung %1, offen seit %2. Vacuum kann Zeilen, die in den letzten %L3 Transaktionen gelöscht wurden, nicht entfernen.</translation>
     </message>
     <message>
-        <source>%1 of %L2 queries since pg_stat_statements was last reset</source>
-        <translation>%1 von %L2 Anfragen seit dem letzten Zurücksetzen von pg_stat_statements</translation>
-    </message>
-    <message>
         <source>updated at %1</source>
         <translation>aktualisiert um %1</translation>
     </message>
@@ -23696,6 +24041,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Record statements</source>
         <translation>Anweisungen aufzeichnen</translation>
     </message>
+    <message>
+        <source>%1 of %L2 queries since pg_stat_statements was last reset, without those of Howdah and Patroni</source>
+        <translation>%1 von %L2 Anfragen seit dem letzten Zurücksetzen von pg_stat_statements, ohne die von Howdah und Patroni</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AddSiteDialog</name>
@@ -23708,16 +24057,36 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Hosts &amp;eingeben</translation>
     </message>
     <message>
-        <source>A standby site is a second cluster that follows this one and serves reads. Its project opens in a new window, where you enter its hosts, its disks and a backup repository.</source>
-        <translation>Ein Standby-Standort ist ein zweiter Cluster, der diesem folgt und Lesezugriffe bedient. Sein Projekt öffnet sich in einem neuen Fenster, in dem Sie seine Hosts, seine Festplatten und ein Backup-Repository eingeben.</translation>
-    </message>
-    <message>
         <source>Cluster &amp;name</source>
         <translation>Cluster&amp;name</translation>
     </message>
     <message>
         <source>cluster %1 has no backup repository</source>
         <translation>Cluster %1 hat kein Backup-Repository</translation>
+    </message>
+    <message>
+        <source>A standby site is a second cluster that follows %1 and serves reads. It gets the settings and passwords of %1, and opens in a new window, where you enter its hosts and disks. No host is changed before you deploy.</source>
+        <translation>Ein Standby-Standort ist ein zweiter Cluster, der %1 folgt und Lesezugriffe bedient. Er erhält die Einstellungen und Passwörter von %1 und wird in einem neuen Fenster geöffnet, in dem Sie seine Hosts und Festplatten angeben. Vor der Bereitstellung wird kein Host geändert.</translation>
+    </message>
+    <message>
+        <source>Project file</source>
+        <translation>Projektdatei</translation>
+    </message>
+    <message>
+        <source>Secrets</source>
+        <translation>Secrets</translation>
+    </message>
+    <message>
+        <source>Its encrypted file gets the passphrase of %1</source>
+        <translation>Die verschlüsselte Datei erhält die Passphrase von %1</translation>
+    </message>
+    <message>
+        <source>The secrets of %1 are needed.</source>
+        <translation>Die Secrets von %1 werden benötigt.</translation>
+    </message>
+    <message>
+        <source>%1 already exists. Choose another name.</source>
+        <translation>%1 existiert bereits. Wählen Sie einen anderen Namen.</translation>
     </message>
 </context>
 <context>
@@ -24114,6 +24483,45 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Thresholds</source>
         <translation>Schwellenwerte</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ApplyDialog</name>
+    <message>
+        <source>Apply changes</source>
+        <translation>Änderungen anwenden</translation>
+    </message>
+    <message>
+        <source>&amp;Apply</source>
+        <translation>&amp;Anwenden</translation>
+    </message>
+    <message>
+        <source>Accept the &amp;warnings</source>
+        <translation>&amp;Warnungen akzeptieren</translation>
+    </message>
+    <message>
+        <source>Open Re&amp;view</source>
+        <translation>„Ü&amp;berprüfen“ öffnen</translation>
+    </message>
+    <message>
+        <source>Comparing the project with the hosts…</source>
+        <translation>Das Projekt wird mit den Hosts verglichen…</translation>
+    </message>
+    <message>
+        <source>&amp;Restart the members afterward, one at a time</source>
+        <translation>Die Mitglieder danach einzeln &amp;neu starten</translation>
+    </message>
+    <message>
+        <source>&amp;Apply and restart</source>
+        <translation>&amp;Anwenden und neu starten</translation>
+    </message>
+    <message>
+        <source>Changes</source>
+        <translation>Änderungen</translation>
+    </message>
+    <message>
+        <source>Restarts</source>
+        <translation>Neustarts</translation>
     </message>
 </context>
 <context>
@@ -24794,6 +25202,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Could not read the last deployment from the leader, so undeployed changes are not listed</source>
         <translation>Die letzte Bereitstellung konnte nicht vom Leader gelesen werden; ausstehende Änderungen werden nicht angezeigt</translation>
     </message>
+    <message>
+        <source>Apply changes…</source>
+        <translation>Änderungen anwenden…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ChartsTab</name>
@@ -25426,6 +25838,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Other site %1</source>
         <translation>Anderer Standort %1</translation>
     </message>
+    <message>
+        <source>%1 interrupted, no leader</source>
+        <translation>%1 unterbrochen, kein Leader</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::CompanyCaField</name>
@@ -25797,6 +26213,26 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Remove a database</source>
         <translation>Datenbank entfernen</translation>
     </message>
+    <message>
+        <source>not in the project</source>
+        <translation>nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>not in the cluster</source>
+        <translation>nicht im Cluster</translation>
+    </message>
+    <message>
+        <source>exists</source>
+        <translation>vorhanden</translation>
+    </message>
+    <message>
+        <source>belongs to %1</source>
+        <translation>gehört %1</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DatabasesField</name>
@@ -25815,6 +26251,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Removes the database from the project. Howdah never drops a database.</source>
         <translation>Entfernt die Datenbank aus dem Projekt. Howdah löscht nie eine Datenbank.</translation>
+    </message>
+    <message>
+        <source>Add to the project</source>
+        <translation>Zum Projekt hinzufügen</translation>
     </message>
 </context>
 <context>
@@ -25992,8 +26432,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Die Bereitstellung startet keine Mitglieder neu. Führen Sie %1 aus.</translation>
     </message>
     <message>
-        <source>Enter repository keys on the Backups page, the credentials of alert receivers on the Alerting page, the LDAP password under Databases and users, and other passwords on the PostgreSQL or Network page.</source>
-        <translation>Geben Sie Repository-Schlüssel auf der Seite „Backups“ ein, die Zugangsdaten der Alarmempfänger auf der Seite „Alarmierung“, das LDAP-Passwort unter „Datenbanken und Benutzer“ und andere Passwörter auf der Seite „PostgreSQL“ oder „Netzwerk“.</translation>
+        <source>Enter repository keys on the Backups page, the credentials of alert receivers on the Alerting page, the LDAP password under Databases, and other passwords on the PostgreSQL or Network page.</source>
+        <translation>Geben Sie die Schlüssel des Repositorys auf der Seite „Backups“ ein, die Zugangsdaten der Empfänger auf der Seite „Alarmierung“, das LDAP-Passwort unter „Datenbanken“ und andere Passwörter auf der Seite „PostgreSQL“ oder „Netzwerk“.</translation>
     </message>
 </context>
 <context>
@@ -26013,6 +26453,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>No deployment is running</source>
         <translation>Es läuft keine Bereitstellung</translation>
+    </message>
+    <message>
+        <source>The deployment was interrupted</source>
+        <translation>Die Bereitstellung wurde unterbrochen</translation>
+    </message>
+    <message>
+        <source>Review compares the hosts again, and shows the remaining steps.</source>
+        <translation>„Überprüfen“ vergleicht die Hosts erneut und zeigt die verbleibenden Schritte.</translation>
+    </message>
+    <message>
+        <source>&amp;Resume…</source>
+        <translation>Fo&amp;rtsetzen…</translation>
     </message>
 </context>
 <context>
@@ -27083,6 +27535,13 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Find (%1)</source>
         <translation>Suchen (%1)</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::FixedSetting</name>
+    <message>
+        <source>A deployment cannot change this in a running cluster</source>
+        <translation>In einem laufenden Cluster kann eine Bereitstellung das nicht ändern</translation>
     </message>
 </context>
 <context>
@@ -28356,8 +28815,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 (fehlgeschlagen)</translation>
     </message>
     <message>
-        <source>The window is too small to show all logs with 80 columns each</source>
-        <translation>Das Fenster ist zu klein, um alle Logs mit je 80 Spalten anzuzeigen</translation>
+        <source>The window is too small to show all logs at once</source>
+        <translation>Das Fenster ist zu klein, um alle Logs gleichzeitig anzuzeigen</translation>
     </message>
 </context>
 <context>
@@ -28880,6 +29339,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>All clusters</source>
         <translation>Alle Cluster</translation>
+    </message>
+    <message>
+        <source>Table health</source>
+        <translation>Tabellenzustand</translation>
+    </message>
+    <message>
+        <source>Interrupted: Resume…</source>
+        <translation>Unterbrochen: Fortsetzen…</translation>
     </message>
 </context>
 <context>
@@ -29496,10 +29963,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Rollierender Neustart…</translation>
     </message>
     <message>
-        <source>Users</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
         <source>Show and change databases, users and their access</source>
         <translation>Datenbanken, Benutzer und ihren Zugriff anzeigen und ändern</translation>
     </message>
@@ -29514,6 +29977,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Continue the migration…</source>
         <translation>Migration fortsetzen…</translation>
+    </message>
+    <message>
+        <source>Databases and users</source>
+        <translation>Datenbanken und Benutzer</translation>
     </message>
 </context>
 <context>
@@ -30563,10 +31030,6 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::ParameterModel</name>
     <message>
-        <source>Double-click or press F2 to override</source>
-        <translation>Zum Überschreiben doppelklicken oder F2 drücken</translation>
-    </message>
-    <message>
         <source>%1, %2</source>
         <translation>%1, %2</translation>
     </message>
@@ -30614,9 +31077,13 @@ Nicht enthalten: %3.</translation>
         <source>Restart</source>
         <translation>Neustart</translation>
     </message>
+    <message>
+        <source>Click or press F2 to override</source>
+        <translation>Zum Überschreiben klicken oder F2 drücken</translation>
+    </message>
 </context>
 <context>
-    <name>howdah::ui::ParametersCard</name>
+    <name>howdah::ui::ParametersPage</name>
     <message>
         <source>&amp;Set value</source>
         <translation>Wert &amp;setzen</translation>
@@ -30624,6 +31091,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Reset to computed</source>
         <translation>Auf berechneten Wert setzen</translation>
+    </message>
+    <message>
+        <source>Parameters</source>
+        <translation>Parameter</translation>
     </message>
     <message>
         <source>PostgreSQL parameters</source>
@@ -30636,6 +31107,22 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Find a parameter</source>
         <translation>Parameter suchen</translation>
+    </message>
+    <message>
+        <source>Scaled: also for hosts with many cores</source>
+        <translation>Skaliert: auch für Hosts mit vielen Kernen</translation>
+    </message>
+    <message>
+        <source>Basic: as in Howdah 0.9</source>
+        <translation>Einfach: wie in Howdah 0.9</translation>
+    </message>
+    <message>
+        <source>Computed values</source>
+        <translation>Berechnete Werte</translation>
+    </message>
+    <message>
+        <source>Change the computed parameters</source>
+        <translation>Berechnete Parameter ändern</translation>
     </message>
     <message>
         <source>no hosts checked yet; values are computed on deploy</source>
@@ -30794,8 +31281,8 @@ Nicht enthalten: %3.</translation>
         <translation>Neue Verbindungen schlagen fehl, bis die Anwendungen das neue Passwort haben</translation>
     </message>
     <message>
-        <source>The old password stops working at once, and “Connect” has the new one. To avoid the outage, use “Rotate password…” in “Databases and users”.</source>
-        <translation>Das alte Passwort gilt sofort nicht mehr; „Verbinden“ zeigt das neue. Um den Ausfall zu vermeiden, verwenden Sie „Neues Passwort…“ in „Datenbanken und Benutzer“.</translation>
+        <source>The old password stops working at once, and “Connect” has the new one. To avoid the outage, use “Rotate password…” in “Databases”.</source>
+        <translation>Das alte Passwort gilt sofort nicht mehr; das neue steht unter „Verbinden“. Um den Ausfall zu vermeiden, verwenden Sie „Neues Passwort…“ unter „Datenbanken“.</translation>
     </message>
 </context>
 <context>
@@ -31609,10 +32096,6 @@ Nicht enthalten: %3.</translation>
         <translation>Zusätzliche Pakete</translation>
     </message>
     <message>
-        <source>Parameters</source>
-        <translation>Parameter</translation>
-    </message>
-    <message>
         <source>Passwords</source>
         <translation>Passwörter</translation>
     </message>
@@ -31751,22 +32234,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Change huge pages</source>
         <translation>Huge Pages ändern</translation>
-    </message>
-    <message>
-        <source>Scaled: also for hosts with many cores</source>
-        <translation>Skaliert: auch für Hosts mit vielen Kernen</translation>
-    </message>
-    <message>
-        <source>Basic: as in Howdah 0.9</source>
-        <translation>Einfach: wie in Howdah 0.9</translation>
-    </message>
-    <message>
-        <source>Computed values</source>
-        <translation>Berechnete Werte</translation>
-    </message>
-    <message>
-        <source>Change the computed parameters</source>
-        <translation>Berechnete Parameter ändern</translation>
     </message>
 </context>
 <context>
@@ -31943,16 +32410,20 @@ Nicht enthalten: %3.</translation>
         <translation>Rückstand</translation>
     </message>
     <message>
-        <source>Disk</source>
-        <translation>Festplatte</translation>
-    </message>
-    <message>
         <source>Last backup</source>
         <translation>Letztes Backup</translation>
     </message>
     <message>
         <source>Restore test</source>
         <translation>Wiederherstellungstest</translation>
+    </message>
+    <message>
+        <source>%1 on %2</source>
+        <translation>%1 auf %2</translation>
+    </message>
+    <message>
+        <source>Fullest disk</source>
+        <translation>Vollste Festplatte</translation>
     </message>
 </context>
 <context>
@@ -32141,13 +32612,6 @@ Nicht enthalten: %3.</translation>
         <source>The first backup is in the repository</source>
         <translation>Das erste Backup liegt im Repository</translation>
     </message>
-    <message numerus="yes">
-        <source>%n backups are in the repository</source>
-        <translation>
-            <numerusform>%n Backup liegt im Repository</numerusform>
-            <numerusform>%n Backups liegen im Repository</numerusform>
-        </translation>
-    </message>
     <message>
         <source>%1, %2 stored for %3 of data, finished %4</source>
         <translation>%1, %2 gespeichert für %3 Daten, abgeschlossen %4</translation>
@@ -32207,6 +32671,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>A new replication connection reached %1</source>
         <translation>Eine neue Replikationsverbindung hat %1 erreicht</translation>
+    </message>
+    <message>
+        <source>Backups in the repository: %1</source>
+        <translation>Backups im Repository: %1</translation>
     </message>
 </context>
 <context>
@@ -32350,6 +32818,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>unknown</source>
         <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Site %1</source>
+        <translation>Standort %1</translation>
     </message>
 </context>
 <context>
@@ -32959,6 +33431,21 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::RestartFlow</name>
+    <message>
+        <source>The rolling restart was not started, because Patroni has not reported a pending restart of %1</source>
+        <translation>Der rollierende Neustart wurde nicht begonnen, weil Patroni keinen ausstehenden Neustart von %1 gemeldet hat</translation>
+    </message>
+    <message>
+        <source>Check the members in Monitor, then click “Rolling restart…” in the result of the deployment.</source>
+        <translation>Prüfen Sie die Mitglieder im Monitor, und klicken Sie dann im Ergebnis der Bereitstellung auf „Rollierender Neustart…“.</translation>
+    </message>
+    <message>
+        <source>Rolling restart…</source>
+        <translation>Rollierender Neustart…</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::RestoreDialog</name>
     <message>
         <source>&amp;Restore</source>
@@ -33258,6 +33745,16 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::ResultCard</name>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n Prüfung bestanden</numerusform>
+            <numerusform>%n Prüfungen bestanden</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ReviewPage</name>
     <message>
         <source>Review</source>
@@ -33487,6 +33984,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Plan</source>
         <translation>Plan</translation>
+    </message>
+    <message>
+        <source>The restart stops writes while the leader restarts.</source>
+        <translation>Während der Leader neu startet, sind keine Schreibzugriffe möglich.</translation>
+    </message>
+    <message>
+        <source>Deploy and &amp;restart</source>
+        <translation>Bereitstellen und &amp;neu starten</translation>
     </message>
 </context>
 <context>
@@ -34210,8 +34715,16 @@ Nicht enthalten: %2.</translation>
         <translation>Problem anzeigen</translation>
     </message>
     <message>
-        <source>Users</source>
-        <translation>Benutzer</translation>
+        <source>Resume…</source>
+        <translation>Fortsetzen…</translation>
+    </message>
+    <message>
+        <source>The deployment has not finished.</source>
+        <translation>Die Bereitstellung ist nicht abgeschlossen.</translation>
+    </message>
+    <message>
+        <source>&amp;Next</source>
+        <translation>&amp;Weiter</translation>
     </message>
 </context>
 <context>
@@ -34296,6 +34809,14 @@ Nicht enthalten: %2.</translation>
         <source>&amp;Withdraw the promotion…</source>
         <translation>Beförderung &amp;zurücknehmen…</translation>
     </message>
+    <message>
+        <source>This project has no file yet</source>
+        <translation>Dieses Projekt hat noch keine Datei</translation>
+    </message>
+    <message>
+        <source>Save it, then add the standby site.</source>
+        <translation>Speichern Sie es, und fügen Sie dann den Standby-Standort hinzu.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::SiteRoleDialog</name>
@@ -34353,6 +34874,21 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Unit</source>
         <translation>Einheit</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::SnippetView</name>
+    <message>
+        <source>Copy</source>
+        <translation>Kopieren</translation>
+    </message>
+    <message>
+        <source>Copied</source>
+        <translation>Kopiert</translation>
+    </message>
+    <message>
+        <source>Next, review and run this SQL:</source>
+        <translation>Prüfen Sie als Nächstes dieses SQL und führen Sie es aus:</translation>
     </message>
 </context>
 <context>
@@ -34467,6 +35003,69 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>The changes were merged into your project and secrets.</source>
         <translation>Die Änderungen wurden mit Ihrem Projekt und Ihren Secrets zusammengeführt.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::StandbyGuide</name>
+    <message>
+        <source>The standby site in %1 is not deployed yet</source>
+        <translation>Der Standby-Standort in %1 ist noch nicht bereitgestellt</translation>
+    </message>
+    <message>
+        <source>Continue</source>
+        <translation>Fortfahren</translation>
+    </message>
+    <message>
+        <source>Updating the primary site %1: %2 of %3 steps</source>
+        <translation>Primärstandort %1 wird aktualisiert: %2 von %3 Schritten</translation>
+    </message>
+    <message>
+        <source>The deployment of %1 starts afterwards.</source>
+        <translation>Die Bereitstellung von %1 beginnt danach.</translation>
+    </message>
+    <message>
+        <source>Show log</source>
+        <translation>Log anzeigen</translation>
+    </message>
+    <message>
+        <source>The primary site %1 is ready</source>
+        <translation>Der Primärstandort %1 ist bereit</translation>
+    </message>
+    <message>
+        <source>Comparing the hosts of %1 again before the deployment…</source>
+        <translation>Die Hosts von %1 werden vor der Bereitstellung erneut verglichen…</translation>
+    </message>
+    <message>
+        <source>%1 now follows the primary site %2</source>
+        <translation>%1 folgt jetzt dem Primärstandort %2</translation>
+    </message>
+    <message>
+        <source>Save a recovery kit of each site. Give clients the new connection string and CA file from Connect.</source>
+        <translation>Speichern Sie für jeden Standort ein Wiederherstellungspaket. Geben Sie den Clients die neue Verbindungszeichenfolge und CA-Datei aus „Verbinden“.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>%1 is the new standby site of %2</source>
+        <translation>%1 ist der neue Standby-Standort von %2</translation>
+    </message>
+    <message>
+        <source>When you deploy, Howdah first previews the changes to %1 and updates it.</source>
+        <translation>Beim Bereitstellen zeigt Howdah zuerst die Änderungen an %1 und aktualisiert diesen Standort.</translation>
+    </message>
+    <message>
+        <source>Enter its hosts and disks. The rest is copied from %1, including the backup repository: change that if it would be lost with %1.</source>
+        <translation>Geben Sie seine Hosts und Festplatten an. Der Rest ist von %1 kopiert, auch das Backup-Repository: Ändern Sie es, wenn es mit %1 verloren ginge.</translation>
+    </message>
+    <message>
+        <source>Enter its hosts, disks and virtual IP address. The rest is copied from %1, including the backup repository: change that if it would be lost with %1.</source>
+        <translation>Geben Sie seine Hosts, Festplatten und die virtuelle IP-Adresse an. Der Rest ist von %1 kopiert, auch das Backup-Repository: Ändern Sie es, wenn es mit %1 verloren ginge.</translation>
+    </message>
+    <message>
+        <source>Review this site</source>
+        <translation>Diesen Standort überprüfen</translation>
     </message>
 </context>
 <context>
@@ -34629,6 +35228,10 @@ Nicht enthalten: %2.</translation>
         <source>Filter the clusters</source>
         <translation>Cluster filtern</translation>
     </message>
+    <message>
+        <source>Re&amp;sume…</source>
+        <translation>Fort&amp;setzen…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::StepBar</name>
@@ -34704,6 +35307,57 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>%1 is the leader. Which member should become the leader?</source>
         <translation>%1 ist der Leader. Welches Mitglied soll Leader werden?</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::TableHealthView</name>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Largest</source>
+        <translation>Größte</translation>
+    </message>
+    <message>
+        <source>Fastest-growing</source>
+        <translation>Stärkstes Wachstum</translation>
+    </message>
+    <message>
+        <source>Dead rows</source>
+        <translation>Tote Zeilen</translation>
+    </message>
+    <message>
+        <source>Transaction ID age</source>
+        <translation>Transaktions-ID-Alter</translation>
+    </message>
+    <message>
+        <source>Unused and invalid indexes</source>
+        <translation>Ungenutzte und ungültige Indexe</translation>
+    </message>
+    <message>
+        <source>Table health</source>
+        <translation>Tabellenzustand</translation>
+    </message>
+    <message>
+        <source>Waiting for the cluster’s hosts…</source>
+        <translation>Warten auf die Hosts des Clusters…</translation>
+    </message>
+    <message>
+        <source>Reading the statistics…</source>
+        <translation>Statistiken werden gelesen…</translation>
+    </message>
+    <message>
+        <source>The statistics could not be read</source>
+        <translation>Die Statistiken konnten nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>read at %1</source>
+        <translation>gelesen: %1</translation>
     </message>
 </context>
 <context>
@@ -34929,6 +35583,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>%1, lag too high</source>
         <translation>%1, Rückstand zu groß</translation>
+    </message>
+    <message>
+        <source>out</source>
+        <translation>ausgen.</translation>
     </message>
 </context>
 <context>
@@ -35164,6 +35822,22 @@ Nicht enthalten: %2.</translation>
         <source>Deployment of %1</source>
         <translation>Bereitstellung von %1</translation>
     </message>
+    <message>
+        <source>Update the primary site</source>
+        <translation>Primärstandort aktualisieren</translation>
+    </message>
+    <message>
+        <source>&amp;Update %1, then deploy %2</source>
+        <translation>%1 akt&amp;ualisieren, dann %2 bereitstellen</translation>
+    </message>
+    <message>
+        <source>%1 must admit the hosts of %2 before they can copy its data. These are the changes to %1.</source>
+        <translation>%1 muss die Hosts von %2 zulassen, bevor sie seine Daten kopieren können. Dies sind die Änderungen an %1.</translation>
+    </message>
+    <message>
+        <source>Reading the secrets of %1…</source>
+        <translation>Die Secrets von %1 werden gelesen…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::UpgradeDialog</name>
@@ -35358,6 +36032,10 @@ Nicht enthalten: %2.</translation>
         <source>HAProxy hides the client&apos;s address, so this user connects directly to the members.</source>
         <translation>HAProxy verbirgt die Adresse des Clients; dieser Benutzer verbindet sich daher direkt mit den Mitgliedern.</translation>
     </message>
+    <message>
+        <source>Add to the &amp;client networks, from which all other users may connect too</source>
+        <translation>Zu den &amp;Client-Netzwerken hinzufügen, die allen Benutzern offenstehen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::UserTable</name>
@@ -35400,10 +36078,6 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Users</source>
         <translation>Benutzer</translation>
-    </message>
-    <message>
-        <source>Takes the user&apos;s access away at the next deployment. Howdah never drops a role.</source>
-        <translation>Entzieht dem Benutzer bei der nächsten Bereitstellung den Zugriff. Howdah löscht nie eine Rolle.</translation>
     </message>
     <message>
         <source>Remove a user</source>
@@ -35454,10 +36128,6 @@ Nicht enthalten: %2.</translation>
         <translation>Das alte Login %1 deaktivieren?</translation>
     </message>
     <message>
-        <source>&amp;Disable and review</source>
-        <translation>&amp;Deaktivieren und prüfen</translation>
-    </message>
-    <message>
         <source>Reading its sessions…</source>
         <translation>Seine Sitzungen werden gelesen…</translation>
     </message>
@@ -35486,16 +36156,44 @@ Nicht enthalten: %2.</translation>
         <translation>Das Login %1 mit einem neuen Passwort aktivieren?</translation>
     </message>
     <message>
-        <source>1. Deploy. %1 keeps working, and %2 gets the same access.
+        <source>Add to the project</source>
+        <translation>Zum Projekt hinzufügen</translation>
+    </message>
+    <message>
+        <source>Takes the user&apos;s access away. Howdah never drops a role.</source>
+        <translation>Entzieht dem Benutzer den Zugriff. Howdah löscht nie eine Rolle.</translation>
+    </message>
+    <message>
+        <source>not in the project</source>
+        <translation>nicht im Projekt</translation>
+    </message>
+    <message>
+        <source>superuser or replication</source>
+        <translation>Superuser oder Replikation</translation>
+    </message>
+    <message>
+        <source>The role keeps its password and its privileges.</source>
+        <translation>Die Rolle behält ihr Passwort und ihre Rechte.</translation>
+    </message>
+    <message>
+        <source>Only an ordinary login can be added. An owner is added with its database.</source>
+        <translation>Nur ein gewöhnliches Login kann hinzugefügt werden. Ein Eigentümer wird mit seiner Datenbank hinzugefügt.</translation>
+    </message>
+    <message>
+        <source>1. Apply the change. %1 keeps working, and %2 gets the same access.
 2. Give the applications the new connection string, which Howdah then shows.
 3. Click “Finish rotation…” to disable %1.</source>
-        <translation>1. Stellen Sie bereit. %1 funktioniert weiter, und %2 erhält denselben Zugriff.
-2. Geben Sie den Anwendungen die neue Verbindungszeichenfolge, die Howdah dann zeigt.
+        <translation>1. Wenden Sie die Änderung an. %1 funktioniert weiter, und %2 erhält denselben Zugriff.
+2. Geben Sie den Anwendungen die neue Verbindungszeichenfolge, die Howdah dann anzeigt.
 3. Klicken Sie auf „Wechsel beenden…“, um %1 zu deaktivieren.</translation>
     </message>
     <message>
-        <source>&amp;Enable and review</source>
-        <translation>&amp;Aktivieren und prüfen</translation>
+        <source>&amp;Enable…</source>
+        <translation>A&amp;ktivieren…</translation>
+    </message>
+    <message>
+        <source>&amp;Disable…</source>
+        <translation>&amp;Deaktivieren…</translation>
     </message>
 </context>
 <context>
@@ -35581,10 +36279,6 @@ Nicht enthalten: %2.</translation>
         <translation>Datenbanken</translation>
     </message>
     <message>
-        <source>A database admits &amp;only its owner and its users</source>
-        <translation>Eine Datenbank lässt nur ihren Ei&amp;gentümer und ihre Benutzer zu</translation>
-    </message>
-    <message>
         <source>Change who may connect</source>
         <translation>Ändern, wer sich verbinden darf</translation>
     </message>
@@ -35633,20 +36327,12 @@ Nicht enthalten: %2.</translation>
         <translation>%1 weitere nicht angezeigt</translation>
     </message>
     <message>
-        <source>Not in the project</source>
-        <translation>Nicht im Projekt</translation>
-    </message>
-    <message>
-        <source>login %1</source>
-        <translation>Login %1</translation>
-    </message>
-    <message>
-        <source>database %1</source>
-        <translation>Datenbank %1</translation>
-    </message>
-    <message>
         <source>Add to the project</source>
         <translation>Zum Projekt hinzufügen</translation>
+    </message>
+    <message>
+        <source>The project&apos;s databases admit &amp;only their owners and users</source>
+        <translation>Die Datenbanken des Projekts lassen &amp;nur ihre Eigentümer und Benutzer zu</translation>
     </message>
 </context>
 <context>
@@ -35713,6 +36399,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>The passphrases do not match.</source>
         <translation>Die Passphrasen stimmen nicht überein.</translation>
+    </message>
+    <message>
+        <source>Enter the passphrase to unlock the secrets of %1.</source>
+        <translation>Geben Sie die Passphrase ein, um die Secrets von %1 zu entsperren.</translation>
     </message>
 </context>
 <context>

@@ -211,13 +211,6 @@
             <numerusform>%n invalid secrets</numerusform>
         </translation>
     </message>
-    <message numerus="yes">
-        <source>%n user(s)</source>
-        <translation>
-            <numerusform>%n user</numerusform>
-            <numerusform>%n users</numerusform>
-        </translation>
-    </message>
 </context>
 <context>
     <name>howdah::Alerts</name>
@@ -446,7 +439,7 @@
     </message>
 </context>
 <context>
-    <name>howdah::ui::ParametersCard</name>
+    <name>howdah::ui::ParametersPage</name>
     <message numerus="yes">
         <source>based on %n checked host(s)</source>
         <translation>
@@ -548,12 +541,12 @@
     </message>
 </context>
 <context>
-    <name>howdah::ui::ProofList</name>
+    <name>howdah::ui::ResultCard</name>
     <message numerus="yes">
-        <source>%n backups are in the repository</source>
+        <source>%n check(s) passed</source>
         <translation>
-            <numerusform>%n backup is in the repository</numerusform>
-            <numerusform>%n backups are in the repository</numerusform>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
         </translation>
     </message>
 </context>

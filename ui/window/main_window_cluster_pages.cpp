@@ -5,6 +5,7 @@
 #include "ui/monitor/maintenance/repair_access_dialog.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/monitor/tables/table_health_view.h"
 #include "ui/pages/apply_dialog.h"
 #include "ui/pages/databases/users_page.h"
 #include "ui/pages/parameters/parameters_page.h"
@@ -28,6 +29,7 @@ void MainWindow::makeClusterPages()
     databases_ = new QTabWidget;
     databases_->setDocumentMode(true);
     databases_->addTab(users, users->accessibleName());
+    databases_->addTab(new TableHealthView(*workspace_), tr("Table health"));
     stack_->addWidget(databases_);
     setup_->setPage(Step::Databases, users);
     auto *parameters = new ParametersPage(*workspace_);

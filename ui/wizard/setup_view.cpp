@@ -278,8 +278,9 @@ void SetupView::update()
     const bool first = step_ == Step::Hosts;
     back_->setEnabled(!first);
     back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(unskipped(stepBefore(step_), -1))));
-    next_->setVisible(!footerButtons_.contains(step_) && step_ != Step::Deploy);
-    next_->setText(tr("&Next: %1").arg(title(unskipped(stepAfter(step_), 1))));
+    next_->setVisible(!footerButtons_.contains(step_));
+    next_->setEnabled(step_ != Step::Deploy);
+    next_->setText(step_ == Step::Deploy ? tr("&Next") : tr("&Next: %1").arg(title(unskipped(stepAfter(step_), 1))));
     for (auto it = footerButtons_.cbegin(); it != footerButtons_.cend(); ++it)
         it.value()->setVisible(it.key() == step_);
 }

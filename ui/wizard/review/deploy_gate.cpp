@@ -7,6 +7,7 @@
 #include "core/plan/summary/plan_summary.h"
 #include "ui/document/open_checks.h"
 #include "ui/document/sentence.h"
+#include "ui/document/tasks.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/wizard/review/plan_items.h"
 
@@ -91,8 +92,9 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
                  {},
                  false});
     }
+    // Without buttons: these tasks follow the deployment, and a restart before it would stop writes for nothing.
     for (const PlanWarning &warning : planWarnings(compared.project, compared.plan))
-        gate.items.push_back({State::Warning, warning.text, labeledHint(warning.hint), {}, false});
+        gate.items.push_back({State::Warning, warning.text, withTaskNames(labeledHint(warning.hint)), {}, false});
 }
 
 /// A warning that several hosts have is listed once.
