@@ -66,6 +66,43 @@ QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
     return parts.join(QStringLiteral(" · "));
 }
 
+QString bannerWords(const ClusterPicture &picture, int problems, int warnings)
+{
+    if (picture.waiting)
+        return MonitorBanner::tr("Checking…");
+    if (picture.nobodyReached)
+        return MonitorBanner::tr("Unreachable");
+    if (picture.operation && picture.operation->isRunning && problems == 0)
+        return MonitorBanner::tr("In progress");
+    if (picture.operation && !picture.operation->isRunning
+        && (problems == 0 || picture.expectsOutage() || picture.undeployed))
+        return MonitorBanner::tr("Interrupted");
+    if (picture.decommissioned)
+        return MonitorBanner::tr("Decommissioned");
+    if (picture.undeployed)
+        return MonitorBanner::tr("Not deployed yet");
+    if (picture.leader.isEmpty())
+        return MonitorBanner::tr("No leader");
+    if (problems > 0)
+        return MonitorBanner::tr("%n problem(s)", nullptr, problems);
+    return warnings > 0 ? MonitorBanner::tr("%n warning(s)", nullptr, warnings) : MonitorBanner::tr("Healthy");
+}
+
+Chip bannerChip(const ClusterPicture &picture)
+{
+    const auto count = [&](State state) {
+        return static_cast<int>(std::ranges::count(picture.findings, state, &MonitorFinding::state));
+    };
+    const int problems = count(State::Problem);
+    const int warnings = count(State::Warning) + count(State::Unknown);
+    const QString words = bannerWords(picture, problems, warnings);
+    if (problems + warnings > 0)
+        return stateChip(problems > 0 ? State::Problem : State::Warning, words);
+    if (picture.waiting || picture.operation)
+        return stateChip(State::Running, words);
+    return stateChip(picture.undeployed ? State::Waiting : State::Ok, words);
+}
+
 } // namespace
 
 MonitorBanner::MonitorBanner(QWidget *parent)
@@ -103,38 +140,8 @@ MonitorBanner::MonitorBanner(QWidget *parent)
 
 void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)
 {
-    int problems = 0;
-    int warnings = 0;
-    bool resumable = false;
-    for (const MonitorFinding &finding : picture.findings) {
-        problems += finding.state == State::Problem ? 1 : 0;
-        warnings += finding.state == State::Warning || finding.state == State::Unknown ? 1 : 0;
-        resumable = resumable || finding.resumable;
-    }
-    QString words = tr("Healthy");
-    if (picture.waiting)
-        words = tr("Checking…");
-    else if (picture.nobodyReached)
-        words = tr("Unreachable");
-    else if (picture.operation
-             && (problems == 0 || (!picture.operation->isRunning && (picture.expectsOutage() || picture.undeployed))))
-        words = picture.operation->isRunning ? tr("In progress") : tr("Interrupted");
-    else if (picture.decommissioned)
-        words = tr("Decommissioned");
-    else if (picture.undeployed)
-        words = tr("Not deployed yet");
-    else if (picture.leader.isEmpty())
-        words = tr("No leader");
-    else if (problems > 0)
-        words = tr("%n problem(s)", nullptr, problems);
-    else if (warnings > 0)
-        words = tr("%n warning(s)", nullptr, warnings);
-    const State worst = problems > 0                           ? State::Problem
-                        : warnings > 0                         ? State::Warning
-                        : picture.waiting || picture.operation ? State::Running
-                        : picture.undeployed                   ? State::Waiting
-                                                               : State::Ok;
-    chip_->setChip(stateChip(worst, words));
+    bool resumable = std::ranges::any_of(picture.findings, &MonitorFinding::resumable);
+    chip_->setChip(bannerChip(picture));
 
     QStringList all;
     for (const MonitorFinding &finding : picture.findings)

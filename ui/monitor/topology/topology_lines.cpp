@@ -101,7 +101,8 @@ void TopologyLines::paint(const QList<std::pair<int, int>> &rows)
         arrow(QPointF(places_.leader.left() + 3, y), {1, 0}, look.color);
     } else {
         toBalancers(rows);
-        fromBalancers(rows);
+        toLeader(rows);
+        toReplicas(rows);
     }
     replication();
     archive();
@@ -120,7 +121,7 @@ void TopologyLines::toBalancers(const QList<std::pair<int, int>> &rows)
     }
 }
 
-void TopologyLines::fromBalancers(const QList<std::pair<int, int>> &rows)
+void TopologyLines::toLeader(const QList<std::pair<int, int>> &rows)
 {
     const bool known = picture_.known;
     const bool led = picture_.led;
@@ -139,7 +140,12 @@ void TopologyLines::fromBalancers(const QList<std::pair<int, int>> &rows)
         cross(QPointF(places_.leader.left() - 9, leaderY), write.color);
     else if (known)
         arrow(QPointF(places_.leader.left() + 3, leaderY), {1, 0}, write.color);
+}
 
+void TopologyLines::toReplicas(const QList<std::pair<int, int>> &rows)
+{
+    const bool known = picture_.known;
+    const double from = places_.balancers.first().right() - 8;
     const Look read = lookOf(known ? EdgeKind::Clients : EdgeKind::Unknown);
     const auto draw = [&](const QPointF &end, const Look &look, bool serves) {
         for (const auto &[primary, replica] : rows)

@@ -49,7 +49,8 @@ private:
     void arrow(const QPointF &tip, const QPointF &direction, const QColor &color);
     void cross(const QPointF &at, const QColor &color);
     void toBalancers(const QList<std::pair<int, int>> &rows);
-    void fromBalancers(const QList<std::pair<int, int>> &rows);
+    void toLeader(const QList<std::pair<int, int>> &rows);
+    void toReplicas(const QList<std::pair<int, int>> &rows);
     void replication();
     [[nodiscard]] QPointF replicaEnd(int i) const; ///< where its readers' line ends
     void outLabel(const LinePicture::Replica &member, const QPointF &end);
