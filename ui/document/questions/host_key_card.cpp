@@ -154,6 +154,7 @@ QWidget *HostKeyCard::othersRow()
     layout->addWidget(mutedLabel(tr("Also unknown:")), 0, Qt::AlignTop);
     others_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     others_->setWordWrap(true);
+    others_->setAlignment(Qt::AlignLeft | Qt::AlignTop);
     layout->addWidget(others_, 1);
     layout->addWidget(trustAll_, 0, Qt::AlignTop);
     row->hide();

@@ -60,7 +60,9 @@ Scene backups(const QString &name, const std::function<Project()> &project, cons
                 LiveSample sample(project());
                 bend(sample);
                 sample.showIn(*workspace);
-                return new ui::BackupView(*workspace);
+                auto *view = new ui::BackupView(*workspace);
+                view->setKitMissing(name.endsWith("failing"));
+                return view;
             }};
 }
 

@@ -27,9 +27,9 @@ TEST(MonitorScenes, NothingIsClippedInAnyThemeAndSize)
     EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
-bool isAboutRestoreTests(const ui::ChipLabel &chip)
+bool isAboutTestsOrKit(const ui::ChipLabel &chip)
 {
-    return chip.parent()->inherits("howdah::ui::RestoreTestBar");
+    return chip.parent()->inherits("howdah::ui::RestoreTestBar") || chip.parent()->objectName() == u"kitMissing";
 }
 
 TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
@@ -44,7 +44,7 @@ TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
         page->show();
         settle();
         for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-            chips += isAboutRestoreTests(*chip) ? 0 : 1;
+            chips += isAboutTestsOrKit(*chip) ? 0 : 1;
             EXPECT_GE(chip->width(), chip->sizeHint().width()) << chip->chip().text.toStdString();
         }
     }
@@ -59,7 +59,7 @@ QStringList doubtsOf(const QString &name)
     const std::unique_ptr<QWidget> page(std::ranges::find(scenes, name, &Scene::name)->make(keep));
     QStringList doubts;
     for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-        if (!isAboutRestoreTests(*chip) && chip->chip().state != ui::State::Ok)
+        if (!isAboutTestsOrKit(*chip) && chip->chip().state != ui::State::Ok)
             doubts << chip->chip().text;
     }
     return doubts;
