@@ -6,6 +6,7 @@
 #include "core/secrets/unknown_secrets.h"
 #include "core/tls/authority_file.h"
 #include "core/workflow/pull/host_secrets.h"
+#include "ui/document/tasks.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/save_file.h"
@@ -211,7 +212,7 @@ void ConnectionDialog::follow()
         user != nullptr && !user->access.contains(database().name))
         note_->setText(tr("The project gives %1 no access to this database.").arg(user->name) + u' ' + note_->text());
     if (const QString name = passwordSecretOf(project_, wish()); isUnknown(workspace_.vault.secrets(), name))
-        note_->setText(note_->text() + QStringLiteral("\n\n") + howToReplace(project_, name));
+        note_->setText(note_->text() + QStringLiteral("\n\n") + withTaskNames(howToReplace(project_, name)));
 }
 
 void ConnectionDialog::saveCertificate()

@@ -38,10 +38,6 @@ void MainWindow::openTask(const Task &task)
         if (action != nullptr && isEnabled(action))
             actions.trigger(action, task.subject);
     };
-    const auto ofSites = [&](const char *key) {
-        if (QAction *action = sites_->actionFor(QLatin1String(key)); isEnabled(action))
-            action->trigger();
-    };
     switch (task.id) {
     case TaskId::None: return;
     case TaskId::Activity: return inMonitor(actions.activity);
@@ -73,13 +69,16 @@ void MainWindow::openTask(const Task &task)
     case TaskId::Rotate: return flow_->open(Maintenance::RotatePasswords);
     case TaskId::Update: return flow_->open(Maintenance::Update);
     case TaskId::Remove: return flow_->removeHost({task.subject});
-    case TaskId::DeployBothSites: return ofSites("deploy --peer");
-    case TaskId::SiteAdd: return ofSites("site add");
-    case TaskId::SitePromote: return ofSites("site promote");
-    case TaskId::SiteRejoin: return ofSites("site rejoin");
-    case TaskId::SiteRelease: return ofSites("site release");
-    case TaskId::SiteSwitch: return ofSites("site switch");
-    case TaskId::SiteWithdraw: return ofSites("site withdraw");
+    case TaskId::DeployBothSites:
+    case TaskId::SiteAdd:
+    case TaskId::SitePromote:
+    case TaskId::SiteRejoin:
+    case TaskId::SiteRelease:
+    case TaskId::SiteSwitch:
+    case TaskId::SiteWithdraw:
+        if (QAction *action = sites_->actionFor(task.id); isEnabled(action))
+            action->trigger();
+        return;
     case TaskId::ShowSetting: return setup_->showField(task.subject);
     case TaskId::Certificates: return setup_->showField(QStringLiteral("security.certificates"));
     case TaskId::Ping: return workspace_->monitor.lookAgain();

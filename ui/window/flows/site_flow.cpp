@@ -25,25 +25,25 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
       guide_(new StandbyGuide(workspace, window))
 {
     using enum SiteRoleDialog::Action;
-    const auto offer = [&](const char *command, const QString &text, const std::function<void()> &task) {
-        QAction *action = actions_[QLatin1String(command)] = menu.addAction(text);
+    const auto offer = [&](TaskId id, const QString &text, const std::function<void()> &task) {
+        QAction *action = actions_[id] = menu.addAction(text);
         connect(action, &QAction::triggered, this, task);
     };
-    offer("site add", tr("&Add standby site…"), [this] { addStandby(); });
-    offer("open", tr("&Open the other site"),
+    offer(TaskId::SiteAdd, tr("&Add standby site…"), [this] { addStandby(); });
+    offer(TaskId::None, tr("&Open the other site"),
           [this] { withPeer([this](const PeerFiles &peer) { openSite(peer.path); }); });
-    offer("deploy --peer", tr("&Update both sites…"),
+    offer(TaskId::DeployBothSites, tr("&Update both sites…"),
           [this] { withPeer([this](const PeerFiles &peer) { updateBoth(peer); }); });
     menu.addSeparator();
-    offer("site switch", tr("&Switch sites…"),
+    offer(TaskId::SiteSwitch, tr("&Switch sites…"),
           [this] { withPeer([this](const PeerFiles &peer) { openRole(Switch, peer.project); }); });
-    offer("site promote", tr("&Promote this site after a disaster…"), [this] { openRole(Promote); });
-    offer("site withdraw", tr("&Withdraw the promotion…"), [this] { openRole(Withdraw); });
-    offer("site release", tr("Re&lease this site after a cold start…"), [this] { openRole(Release); });
-    offer("site rejoin", tr("&Rebuild the standby site…"),
+    offer(TaskId::SitePromote, tr("&Promote this site after a disaster…"), [this] { openRole(Promote); });
+    offer(TaskId::SiteWithdraw, tr("&Withdraw the promotion…"), [this] { openRole(Withdraw); });
+    offer(TaskId::SiteRelease, tr("Re&lease this site after a cold start…"), [this] { openRole(Release); });
+    offer(TaskId::SiteRejoin, tr("&Rebuild the standby site…"),
           [this] { withPeer([this](const PeerFiles &peer) { rebuild(peer); }); });
     menu.addSeparator();
-    offer("remove", tr("Re&move the other site"), [this] {
+    offer(TaskId::Remove, tr("Re&move the other site"), [this] {
         workspace_.document.edit(tr("Remove the other site"), {}, [](Project &project) { project.peerSite = {}; });
         Q_EMIT reviewWanted();
     });
@@ -60,29 +60,23 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
     updateActions();
 }
 
-QAction *SiteFlow::actionFor(const QString &command) const
-{
-    const auto found = actions_.find(command);
-    return found == actions_.end() || !command.contains(u' ') ? nullptr : found->second;
-}
-
 void SiteFlow::updateActions()
 {
     const Project &project = workspace_.document.project();
     const SiteRole role = workspace_.monitor.status().site.value_or(SiteStatus()).role;
-    for (const auto &[command, action] : actions_) {
+    for (const auto &[id, action] : actions_) {
         QString obstacle;
-        if (workspace_.isReadOnly() && command != u"open")
+        if (workspace_.isReadOnly() && id != TaskId::None)
             obstacle = tr("The window is in read-only mode");
-        else if (command == u"site add")
+        else if (id == TaskId::SiteAdd)
             obstacle = hasPeerSite(project)                             ? tr("This cluster already has another site")
                        : !workspace_.hasServed() || project.isForeign() ? tr("Deploy this cluster with Howdah first")
                                                                         : QString();
         else if (!hasPeerSite(project))
             obstacle = tr("This cluster has no other site");
-        else if (command == u"site promote" && role == SiteRole::Primary)
+        else if (id == TaskId::SitePromote && role == SiteRole::Primary)
             obstacle = tr("This is the primary site");
-        else if ((command == u"site release" || command == u"site withdraw" || command == u"remove")
+        else if ((id == TaskId::SiteRelease || id == TaskId::SiteWithdraw || id == TaskId::Remove)
                  && role == SiteRole::Standby)
             obstacle = tr("This is the standby site");
         action->setEnabled(obstacle.isEmpty());
@@ -262,7 +256,7 @@ void SiteFlow::offerUpdate()
     if (deployed && end && end->hasSucceeded() && workspace_.deployment.info().name == u"deploy"
         && siteFactsOf(deployed->project, deployed->facts).isReported
         && refusalOfOutdatedPeer(deployed->project, deployed->facts, deployed->inputs, {}))
-        actions_.at(QStringLiteral("deploy --peer"))->trigger();
+        actionFor(TaskId::DeployBothSites)->trigger();
 }
 
 } // namespace howdah::ui

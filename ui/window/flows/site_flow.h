@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/task_table.h"
 #include "ui/monitor/site/site_dialogs.h"
 
 #include <map>
@@ -18,8 +19,8 @@ class SiteFlow final : public QObject {
 public:
     SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QWidget *window);
 
-    /// For a command of ui/document/tasks.cpp; null if it is not about sites.
-    [[nodiscard]] QAction *actionFor(const QString &command) const;
+    /// `id` must be a task of this menu.
+    [[nodiscard]] QAction *actionFor(TaskId id) const { return actions_.at(id); }
     [[nodiscard]] StandbyGuide *guide() const { return guide_; } ///< for the window to place
     /// False unless the plan creates a new standby site. Otherwise updates the primary site, after which guide() requests the deployment.
     [[nodiscard]] bool updatePrimaryFirst(const ComparedPlan &compared, const Consent &consent);
@@ -50,7 +51,7 @@ private:
     RecentProjects &recent_;
     QWidget *window_;
     StandbyGuide *guide_;
-    std::map<QString, QAction *> actions_;
+    std::map<TaskId, QAction *> actions_; ///< None opens the other site, and Remove removes it
 };
 
 } // namespace howdah::ui

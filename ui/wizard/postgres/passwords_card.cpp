@@ -3,6 +3,7 @@
 #include "core/project/repositories.h"
 #include "core/secrets/unknown_secrets.h"
 #include "core/workflow/pull/host_secrets.h"
+#include "ui/document/tasks.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -165,7 +166,7 @@ void PasswordsCard::follow()
         const bool has = vault.has(row.name);
         const bool isLost = isUnknown(vault.secrets(), row.name);
         if (isLost)
-            advice << howToReplace(workspace_.document.project(), row.name);
+            advice << withTaskNames(howToReplace(workspace_.document.project(), row.name));
         missing = missing || (!has && !isLost);
         const bool open = has && revealed_ == row.name;
         row.value->setText(open               ? QString::fromUtf8(vault.secrets().value(row.name).reveal())

@@ -1,3 +1,4 @@
+#include "core/base/task_table.h"
 #include "core/project/required_secrets.h"
 #include "core/secrets/memory_secret_store.h"
 #include "core/secrets/unknown_secrets.h"
@@ -124,7 +125,7 @@ TEST(PasswordsCard, ExplainsAnUnknownPasswordAndDoesNotGenerateIt)
     });
     PasswordsCard card(*workspace);
     card.show();
-    EXPECT_TRUE(says(card, "howdahctl rotate PROJECT database-owner/billing_owner"));
+    EXPECT_TRUE(says(card, taskTitle(TaskId::Rotate) + "” (database-owner/billing_owner)"));
     EXPECT_FALSE(says(card, "not generated"));
     EXPECT_FALSE(workspace->completedSecrets().contains(name));
 
