@@ -68,7 +68,7 @@ protected:
     const QString path_ = folder_.filePath(QStringLiteral("prod.sealed"));
     SecretVault vault_;
     QWidget page_;
-    VaultCard *card_ = new VaultCard(vault_, &page_);
+    VaultCard *card_ = new VaultCard(vault_, {}, &page_);
 };
 
 // howdahctl deploys a new project while the window has it open: its secrets are on the hosts, and nowhere else but in the store.
