@@ -213,6 +213,26 @@ QString headlineOf(const ClusterPicture &picture, qint64 now)
     return picture.operation ? operationText(*picture.operation, QDateTime::fromMSecsSinceEpoch(now)) : QString();
 }
 
+QString healthText(const ClusterPicture &picture)
+{
+    if (picture.decommissioned)
+        return Words::tr("decommissioned");
+    if (picture.undeployed)
+        return Words::tr("not deployed yet");
+    if (picture.leader.isEmpty())
+        return Words::tr("no leader");
+    const MemberView *leading = picture.member(picture.leader);
+    if (leading != nullptr && !leading->inProject)
+        return Words::tr("the leader is not in the project");
+    if (leading != nullptr && (!leading->reached || leading->patroniSilent))
+        return Words::tr("the leader is not responding");
+    if (picture.state() == State::Problem)
+        return Words::tr("needs attention");
+    return picture.findings.empty()
+               ? Words::tr("healthy")
+               : Words::tr("running, %n alert(s)", nullptr, static_cast<int>(picture.findings.size()));
+}
+
 } // namespace
 
 State ClusterPicture::state() const
@@ -234,22 +254,8 @@ QString ClusterPicture::verdict() const
     });
     if (operation && (isExplained || (!operation->isRunning && (expectsOutage() || undeployed))))
         return (operation->isRunning ? Words::tr("%1 in progress") : Words::tr("%1 interrupted")).arg(operation->title);
-    if (decommissioned)
-        return Words::tr("decommissioned");
-    if (undeployed)
-        return Words::tr("not deployed yet");
-    if (leader.isEmpty())
-        return operation && !operation->isRunning ? Words::tr("%1 interrupted, no leader").arg(operation->title)
-                                                  : Words::tr("no leader");
-    const MemberView *leading = member(leader);
-    if (leading != nullptr && !leading->inProject)
-        return Words::tr("the leader is not in the project");
-    if (leading != nullptr && (!leading->reached || leading->patroniSilent))
-        return Words::tr("the leader is not responding");
-    if (state() == State::Problem)
-        return Words::tr("needs attention");
-    return findings.empty() ? Words::tr("healthy")
-                            : Words::tr("running, %n alert(s)", nullptr, static_cast<int>(findings.size()));
+    return operation && !operation->isRunning ? Words::tr("%1 interrupted, %2").arg(operation->title, healthText(*this))
+                                              : healthText(*this);
 }
 
 const MemberView *ClusterPicture::member(const QString &name) const

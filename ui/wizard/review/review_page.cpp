@@ -278,7 +278,9 @@ void ReviewPage::refreshNotice()
     else if (gate_.nothingToDo)
         setSubtitle(tr("Nothing to do: %1 hosts match the project.").arg(shown_->project.hosts.size()));
     else
-        setSubtitle(tr("This is the deployment plan. Nothing has been changed yet."));
+        setSubtitle(workspace_.hasUnfinishedDeployment()
+                        ? tr("These are the remaining steps of the deployment.")
+                        : tr("This is the deployment plan. Nothing has been changed yet."));
     running_->setVisible(running);
     notice_->setVisible(!gate_.stale.isEmpty() && !comparing && !running);
     notice_->setHeadline(tr("Compare again before you deploy."));

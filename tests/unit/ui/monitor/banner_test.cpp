@@ -106,6 +106,9 @@ TEST_F(Banner, AnInterruptedDeploymentAndUpgradeCanBeResumed)
     ASSERT_EQ(offers().size(), 1);
     offers().front()->click();
     EXPECT_EQ(review.size(), 1);
+    sample_.host("pg2").mounts[1].available = 0;
+    show();
+    EXPECT_TRUE(picture().verdict().startsWith(operationTitle("deploy"))) << "another problem does not hide it";
 
     sample_.host("pg1").operations.upgrade = UpgradeFact();
     sample_.pause();

@@ -1,5 +1,6 @@
 #include "ui/window/recent_keeper.h"
 
+#include "core/workflow/deploy/deploy_workflow.h"
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 
@@ -31,7 +32,7 @@ TEST(RecentKeeper, ATroubleThatIsOverLeavesTheListAtOnce)
     EXPECT_EQ(recent.find(entry.path)->state, ui::State::Ok) << recent.find(entry.path)->stateText.toStdString();
 }
 
-TEST(RecentKeeper, FollowsWhatTheHostsSayAboutAnInterruptedDeployment)
+TEST(RecentKeeper, AnInterruptedDeploymentIsListedUntilItHasFinished)
 {
     const QTemporaryDir folder;
     LiveSample sample(sampleProject());
@@ -49,6 +50,20 @@ TEST(RecentKeeper, FollowsWhatTheHostsSayAboutAnInterruptedDeployment)
         EXPECT_EQ(workspace.hasUnfinishedDeployment(), !isFinished);
         EXPECT_FALSE(recent.all().front().seen.value_or(ui::SeenCluster()).diskMount.isEmpty());
     }
+
+    const auto compared = std::make_shared<ui::ComparedPlan>();
+    compared->project = sample.project;
+    compared->facts = workspace.monitor.facts();
+    compared->workflow = std::make_shared<DeployWorkflow>(nullptr);
+    ui::RunEnd end;
+    end.run = RunReport{RunOutcome::Cancelled, 0, 0, 0, 1, {}};
+    workspace.deployment.replay(compared, {{1, RunStarted{1, 1}}}, end);
+    EXPECT_EQ(recent.all().front().unfinished, "deploy");
+    end.run = RunReport{};
+    end.status = workspace.monitor.status();
+    workspace.deployment.replay(compared, {{1, RunStarted{1, 1}}}, end);
+    EXPECT_EQ(recent.all().front().unfinished, "");
+    EXPECT_FALSE(workspace.hasUnfinishedDeployment());
 }
 
 } // namespace
