@@ -121,7 +121,7 @@ void VaultCard::showCase(Case which)
     setVisible(true);
     if (appears)
         Q_EMIT wanted();
-    if (tried_ && which == Case::Passphrase)
+    if ((tried_ || (appears && !requiredFor_.isEmpty())) && which == Case::Passphrase)
         passphrase_->setFocus();
 }
 
