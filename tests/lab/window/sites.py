@@ -60,7 +60,7 @@ def add(person, picture, cluster, peer, reopen):
     picture("follows")
     person.await_text(f"Standby site {peer}", 90)  # in the window of the primary site
     subprocess.run(["xdotool", "search", "--onlyvisible", "--name", f"^{cluster}", "windowraise"], check=True)
-    for text in ("passphrase", "on disk", "not deployed"):
+    for text in ("passphrase", "changed by another program", "not deployed"):
         if person.sees(text, 1):
             raise Lost(f'a window still shows "{text}":\n' + person.screen())
     picture("primary")

@@ -215,6 +215,8 @@ UpdateSitesDialog *SiteFlow::updateDialog(const PeerFiles &peer, bool isFirstSte
         if (const Result<Project> saved = loadProject(path);
             saved && document.path() == path && !document.isModified() && *saved != document.project())
             document.reset(*saved, path);
+        if (ClusterMonitor &monitor = other->workspace_.monitor; monitor.isWatching() && !document.isModified())
+            monitor.start(document.project());
         other->workspace_.vault.open(id);
     });
     return dialog;
