@@ -5,6 +5,7 @@
 #include "app/howdahctl/output/progress.h"
 #include "app/howdahctl/terminal/agreement.h"
 #include "app/howdahctl/terminal/console.h"
+#include "core/base/text_only.h"
 
 #include <QJsonDocument>
 
@@ -117,7 +118,7 @@ int printSummary(const Prepared &, const Outcome &outcome)
 {
     if (outcome.error)
         return report(*outcome.error);
-    print((QStringList{outcome.summary} + outcome.details).join(QLatin1Char('\n')));
+    print((QStringList{textOnly(outcome.summary)} + outcome.details).join(QLatin1Char('\n')));
     return Success;
 }
 

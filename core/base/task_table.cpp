@@ -299,10 +299,11 @@ QString runTitle(const QString &name, const QString &member)
 
 Advice taskCommand(TaskId id, QAnyStringView arguments, const QString &subject)
 {
-    Advice command = QStringLiteral("howdahctl ") + QLatin1String(taskRow(id).command);
+    QString line = QStringLiteral("howdahctl ") + QLatin1String(taskRow(id).command);
     if (const QString text = arguments.toString(); !text.isEmpty())
-        command += u' ' + (subject.isEmpty() ? text : QString(text).replace(QStringLiteral("%1"), subject));
-    command.tasks.push_back({id, subject, command});
+        line += u' ' + (subject.isEmpty() ? text : QString(text).replace(QStringLiteral("%1"), subject));
+    Advice command = line;
+    command.tasks.push_back({id, subject, line});
     return command;
 }
 

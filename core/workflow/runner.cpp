@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/base/redacted.h"
+#include "core/base/text_only.h"
 #include "core/cluster/alerts/alerts.h"
 #include "core/cluster/journal/host_history.h"
 #include "core/cluster/status/await_healthy.h"
@@ -207,7 +208,7 @@ private:
 
     void record(Outcome &outcome, const QString &title, const QDateTime &began) const
     {
-        outcome.event = askedHere(began, title, outcome.error ? outcome.error->what : QString(outcome.summary));
+        outcome.event = askedHere(began, title, outcome.error ? outcome.error->what : textOnly(outcome.summary));
         outcome.event->isRestore = info_.isRestore;
         outcome.event->drill = outcome.drill;
         if (const Result<> written = ClusterJournal::of(session_.project().id).append(*outcome.event); !written)

@@ -1,5 +1,7 @@
 #include "ui/document/tasks.h"
 
+#include "core/base/text_only.h"
+
 #include <QCoreApplication>
 #include <QDialog>
 #include <QPushButton>
@@ -42,7 +44,7 @@ std::vector<Task> tasksIn(const Advice &advice)
 
 QString withTaskNames(const Advice &advice)
 {
-    QString shown = advice;
+    QString shown = textOnly(advice);
     if (!shown.contains(u"howdahctl "))
         return shown;
     for (const auto &[id, subject, command] : replaceableCommands(advice)) {

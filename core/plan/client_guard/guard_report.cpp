@@ -1,4 +1,5 @@
 #include "core/base/task_table.h"
+#include "core/base/text_only.h"
 #include "core/plan/client_guard/guard_steps.h"
 #include "core/plan/plan_text.h"
 
@@ -35,8 +36,8 @@ QString guardWarning(const QString &host, const GuardLine &line)
         return PlanText::tr("The %1 pooler on %2 was not paused, because PgBouncer is not responding.")
             .arg(line.subject, host);
     if (line.code == u"not-resumed")
-        return advise(PlanText::tr("The %1 pooler on %2 did not respond to RESUME. Check it with %3."),
-                      {line.subject, host, taskCommand(TaskId::Status)});
+        return textOnly(advise(PlanText::tr("The %1 pooler on %2 did not respond to RESUME. Check it with %3."),
+                               {line.subject, host, taskCommand(TaskId::Status)}));
     if (line.code == u"interrupted" || line.code == u"unchanged")
         return PlanText::tr("The pause of the pooler on %1 ended before the operation did, so clients may have been "
                             "disconnected.")

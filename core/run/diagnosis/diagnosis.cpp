@@ -1,5 +1,6 @@
 #include "core/run/diagnosis/diagnosis.h"
 
+#include "core/base/text_only.h"
 #include "core/run/diagnosis/diagnosis_patterns.h"
 
 #include <QCoreApplication>
@@ -108,7 +109,7 @@ Diagnosis diagnose(const FailureOutput &output)
         if (!lastMatch(output.lines, known.expression, match, line)
             && !lastMatch(diagnostics, known.expression, match, line))
             continue;
-        Diagnosis diagnosis{filled(known.pattern->cause, *known.pattern, match),
+        Diagnosis diagnosis{textOnly(filled(known.pattern->cause, *known.pattern, match)),
                             filled(known.pattern->hint, *known.pattern, match),
                             {line},
                             QLatin1String(known.pattern->code)};

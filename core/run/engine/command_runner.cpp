@@ -18,15 +18,15 @@ Result<> regain(Transport &transport, const CommandRun &run, const std::stop_tok
     }
     if (connected.error().kind != ErrorKind::Connect && connected.error().kind != ErrorKind::Timeout)
         return connected;
-    return fail(ErrorKind::Connect,
-                RunText::tr("The connection to %1 was lost and could not be reestablished within %2 s: %3")
-                    .arg(run.host)
-                    .arg(run.options.reconnectLimit.count())
-                    .arg(connected.error().what),
-                connected.error().hint.isEmpty()
-                    ? Advice(RunText::tr("When the host is reachable, try again. Completed steps are kept."))
-                    : connected.error().hint,
-                connected.error().evidence);
+    return fail({ErrorKind::Connect,
+                 RunText::tr("The connection to %1 was lost and could not be reestablished within %2 s: %3")
+                     .arg(run.host)
+                     .arg(run.options.reconnectLimit.count())
+                     .arg(connected.error().what),
+                 connected.error().hint.isEmpty()
+                     ? Advice(RunText::tr("When the host is reachable, try again. Completed steps are kept."))
+                     : connected.error().hint,
+                 connected.error().evidence});
 }
 
 Result<CommandOutput> runDirect(const Command &command, Transport &transport, const CommandRun &run,

@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/task_table.h"
+#include "core/base/text_only.h"
 #include "core/project/required_secrets.h"
 #include "core/run/survey/watch.h"
 #include "core/secrets/generate.h"
@@ -33,12 +34,13 @@ QStringList cleanUpDrill(const Plan &plan, ClusterSession &session)
 QStringList drillStateLines(const ClusterStatus &before, const ClusterStatus &now)
 {
     if (now.leader.isEmpty())
-        return {
-            advise(WorkflowText::tr("The cluster has no leader. Run %1 to see why."), {taskCommand(TaskId::Status)})};
+        return {textOnly(
+            advise(WorkflowText::tr("The cluster has no leader. Run %1 to see why."), {taskCommand(TaskId::Status)}))};
     QStringList lines{
-        now.isHealthy() ? Advice(WorkflowText::tr("%1 is the leader, and the cluster is healthy.").arg(now.leader))
-                        : advise(WorkflowText::tr("%1 is the leader, but the cluster is unhealthy. Run %2 to see why."),
-                                 {now.leader, taskCommand(TaskId::Status)})};
+        now.isHealthy()
+            ? WorkflowText::tr("%1 is the leader, and the cluster is healthy.").arg(now.leader)
+            : textOnly(advise(WorkflowText::tr("%1 is the leader, but the cluster is unhealthy. Run %2 to see why."),
+                              {now.leader, taskCommand(TaskId::Status)}))};
     if (now.leader != before.leader)
         lines << WorkflowText::tr("To restore the previous leader, switch over to %1.").arg(before.leader);
     return lines;

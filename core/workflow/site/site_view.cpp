@@ -1,6 +1,7 @@
 #include "core/workflow/site/site_view.h"
 
 #include "core/base/task_table.h"
+#include "core/base/text_only.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/site/peer_site.h"
 #include "core/workflow/workflow_text.h"
@@ -64,9 +65,10 @@ QStringList standbySiteIsStopped(const Project &project)
 {
     if (!hasPeerSite(project))
         return {};
-    return {advise(WorkflowText::tr("The standby site %1 stops following, and keeps its data. There is no standby "
-                                    "until you rebuild it with %2, which copies all data."),
-                   {project.peerSite.cluster, taskCommand(TaskId::SiteRejoin)})};
+    return {
+        textOnly(advise(WorkflowText::tr("The standby site %1 stops following, and keeps its data. There is no standby "
+                                         "until you rebuild it with %2, which copies all data."),
+                        {project.peerSite.cluster, taskCommand(TaskId::SiteRejoin)}))};
 }
 
 } // namespace howdah

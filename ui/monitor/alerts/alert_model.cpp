@@ -1,6 +1,7 @@
 #include "ui/monitor/alerts/alert_model.h"
 
 #include "core/base/moment.h"
+#include "core/base/text_only.h"
 #include "ui/document/tasks.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
@@ -45,7 +46,7 @@ QString AlertModel::asText() const
     QStringList parts;
     for (const MonitorFinding &finding : findings_) {
         QStringList lines{QStringLiteral("%1: %2").arg(word(finding.state), finding.text)};
-        for (const QString &line : {sinceText(finding.alert), finding.alert.cause, QString(finding.alert.next)})
+        for (const QString &line : {sinceText(finding.alert), finding.alert.cause, textOnly(finding.alert.next)})
             if (!line.isEmpty())
                 lines << QStringLiteral("  ") + line;
         parts << lines.join(QLatin1Char('\n'));

@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/operation_run.h"
 
+#include "core/base/text_only.h"
 #include "core/workflow/operation/operation_workflow.h"
 #include "core/workflow/runner.h"
 #include "ui/widgets/text.h"
@@ -114,7 +115,7 @@ void OperationRun::report(const RunEnd &end)
     if (end.event)
         workspace_.monitor.log().addRecorded(*end.event);
     else
-        workspace_.monitor.log().add(askedHere(began(), title(), end.error ? end.error->what : QString(end.summary)));
+        workspace_.monitor.log().add(askedHere(began(), title(), end.error ? end.error->what : textOnly(end.summary)));
 }
 
 void OperationRun::confirmFromMonitor()

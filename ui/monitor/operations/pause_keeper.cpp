@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/pause_keeper.h"
 
+#include "core/base/text_only.h"
 #include "core/cluster/status/writers.h"
 
 #include <QSettings>
@@ -77,7 +78,7 @@ void PauseKeeper::resumeNow()
         const RunEnd end = run->end().value_or(RunEnd());
         if (end.hasSucceeded())
             forget();
-        Q_EMIT resumed(end.error ? end.error->what : QString(end.summary));
+        Q_EMIT resumed(end.error ? end.error->what : textOnly(end.summary));
     });
 }
 

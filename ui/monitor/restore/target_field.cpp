@@ -163,7 +163,7 @@ Result<RecoveryTarget> TargetField::target() const
     if (parsed)
         parsed->exclusive = !exclusive_->isHidden() && exclusive_->isChecked();
     else if (text.isEmpty())
-        return fail(ErrorKind::Usage, tr("Enter the recovery target."), parsed.error().hint);
+        return fail({ErrorKind::Usage, tr("Enter the recovery target."), parsed.error().hint, {}});
     return parsed;
 }
 

@@ -7,6 +7,7 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 #include "core/workflow/site/site_workflows.h"
 #include "ui/document/secrets/vault_card.h"
+#include "ui/document/tasks.h"
 
 #include <QCheckBox>
 #include <QComboBox>
@@ -68,7 +69,7 @@ void AddSiteDialog::refresh()
         preview.obstacle = tr("%1 already exists. Choose another name.").arg(QFileInfo(path()).fileName());
     for (const Finding &finding : files ? validate(files->project) : std::vector<Finding>()) {
         if (finding.field == u"cluster" || finding.field == u"peer_site.cluster")
-            preview.obstacle = finding.hint;
+            preview.obstacle = withTaskNames(finding.hint);
         else if (finding.field == u"peer_site.backup.type")
             preview.refusal =
                 howdah::refusal("no-repository", tr("cluster %1 has no backup repository").arg(primary), finding.hint);

@@ -4,6 +4,7 @@
 #include "app/howdahctl/project_edit.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/workflow_command.h"
+#include "core/base/text_only.h"
 
 #include "core/project/parameter_table.h"
 #include "core/workflow/upgrade/upgrade_check_workflow.h"
@@ -137,9 +138,10 @@ private:
     /// `isResult`: of the whole call, so it belongs on stdout.
     int show(const Outcome &outcome, bool isResult)
     {
-        summary_ = outcome.error ? outcome.error->what : QString(outcome.summary);
+        summary_ = outcome.error ? outcome.error->what : textOnly(outcome.summary);
         const int code = outcome.error ? report(*outcome.error) : Success;
-        const QStringList lines = outcome.error ? outcome.details : QStringList{outcome.summary} + outcome.details;
+        const QStringList lines =
+            outcome.error ? outcome.details : QStringList{textOnly(outcome.summary)} + outcome.details;
         for (const QString &line : lines)
             isResult && !common_.json && !outcome.error ? print(line) : tell(line);
         return code;

@@ -124,8 +124,8 @@ Details reachDetails(const Workspace &workspace, const ReachEnd &from, const Rea
     for (const ReachPort &port : cell.ports) {
         if (from.kind == ReachEnd::Kind::ThisComputer && port.state == State::Problem) {
             const std::optional<Error> error = workspace.knowledge.answer(to.name).error;
-            details.items.push_back(
-                {State::Problem, port.detail, error ? error->hint : Advice(), error ? error->evidence : QString()});
+            details.items.push_back({State::Problem, port.detail, error ? sentence(project, error->hint) : QString(),
+                                     error ? error->evidence : QString()});
         }
     }
     if (cell.kind != ReachKind::Self && cell.kind != ReachKind::NotNeeded)
