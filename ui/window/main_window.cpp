@@ -191,7 +191,7 @@ void MainWindow::showMode(int mode)
         backups_->refresh();
         stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
     } else if (mode != setUpMode) {
-        if (workspace_->hasServed())
+        if (workspace_->hasServed() || !workspace_->document.path().isEmpty()) // a colleague may have deployed it
             monitor_->start();
         stack_->setCurrentWidget(mode == databasesMode ? databases_ : setup_->page(Step::Parameters));
     } else {

@@ -28,9 +28,9 @@ in_desktop_app() {
     "$root/tests/lab/window/desk" "$root/tests/lab/window/$1" "${HOWDAH:-$root/build/dev/app/howdah/howdah}" "$work/desktop" \
         "$project" "$secrets" "$work/known_hosts" "${@:2}" 2>"$work/desktop.err" || {
         grep -v dbus-daemon "$work/desktop.err" | tail -n 120
-        die "$1 $2 in the desktop app; screenshots are in $work/desktop"
+        die "${*:1:2} in the desktop app; screenshots are in $work/desktop"
     }
-    ok "$1 $2 in the desktop app"
+    ok "${*:1:2} in the desktop app"
 }
 
 done_all() { say "$passed assertions held"; }

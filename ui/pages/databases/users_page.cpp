@@ -76,6 +76,10 @@ UsersPage::UsersPage(Workspace &workspace, QWidget *parent)
     connect(refresh_, &QPushButton::clicked, live_, &LiveAccess::read);
     connect(&workspace.deployment, &Run::finished, this, readIfShown);
     connect(&workspace.operations, &Operations::ended, this, readIfShown);
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, [this, readIfShown] {
+        if (workspace_.hasServed() && !live_->reading() && !live_->isReading() && !workspace_.isBusy())
+            readIfShown();
+    });
     connect(live_, &LiveAccess::changed, this, &UsersPage::showLiveState);
     connect(&workspace.document, &ProjectDocument::changed, this, &UsersPage::showMessages);
     showMessages();
