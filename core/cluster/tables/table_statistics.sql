@@ -1,3 +1,6 @@
+-- From PostgreSQL 15 on, the session would keep a copy of every table's statistics.
+SELECT count(set_config(name, 'none', false)) AS uncached FROM pg_settings WHERE name = 'stats_fetch_consistency' \gset
+
 -- The tables and indexes of the current database; :aged is the age of the wraparound warning.
 -- It locks none of them: pg_relation_size() and pg_partition_tree() would wait for DDL, so the sizes are those of the files.
 -- The statistics functions are called directly, because their views are slow with many tables.

@@ -29,12 +29,17 @@ constexpr auto statistics =
     "indexes": [{"name": "public.orders_note", "table": "public.orders", "state": "unused", "bytes": 800000000, "parts": [3]}]})";
 constexpr auto indexUse = R"({"counts": true, "since": 1790000000})";
 
+std::function<bool(const Command &)> queries(const char *name)
+{
+    return [name](const Command &command) { return command.input().contains(name); };
+}
+
 void expectReading(const ScriptedCluster &cluster, bool repeats = false)
 {
-    cluster.host("pg1").expect({.contains = "old transactions", .out = overview, .repeats = repeats});
-    cluster.host("pg1").expect({.contains = "table statistics", .out = statistics, .repeats = repeats});
+    cluster.host("pg1").expect({.matches = queries("pg_prepared_xacts"), .out = overview, .repeats = repeats});
+    cluster.host("pg1").expect({.matches = queries("pg_stat_file"), .out = statistics, .repeats = repeats});
     for (const char *member : {"pg1", "pg2", "pg3"})
-        cluster.host(member).expect({.contains = "index statistics", .out = indexUse, .repeats = repeats});
+        cluster.host(member).expect({.matches = queries("stats_reset"), .out = indexUse, .repeats = repeats});
 }
 
 int rowsOf(const QWidget &view)
@@ -57,8 +62,8 @@ TEST(TableHealthView, ReadsWhenFirstShownAndForAnotherDatabase)
     view.show();
     EXPECT_EQ(rowsOf(view), 1);
 
-    cluster.host("pg1").expect({.contains = "old transactions", .out = overview});
-    cluster.host("pg1").expect({.contains = "table statistics", .err = "ERROR:  out of memory", .status = 3});
+    cluster.host("pg1").expect({.matches = queries("pg_prepared_xacts"), .out = overview});
+    cluster.host("pg1").expect({.matches = queries("pg_stat_file"), .err = "ERROR:  out of memory", .status = 3});
     view.findChild<QComboBox *>()->setCurrentText("shop");
     EXPECT_EQ(rowsOf(view), 0) << "they belong to the other database";
     ASSERT_TRUE(waitUntil([&] { return view.findChild<ui::TroubleLine *>()->text().contains("out of memory"); }));
