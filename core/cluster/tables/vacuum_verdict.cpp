@@ -154,7 +154,7 @@ QString verdictBasis(const TableHealth &health)
                          .arg(groupedNumber(own->xidAge), groupedNumber(health.freezeMaxAge),
                               groupedNumber(own->multixactAge));
     if (health.tracksCounts && !health.isStandby)
-        sentences << ClusterText::tr("The statistics cover what %1 has done as the leader since %2.")
+        sentences << ClusterText::tr("The statistics of %1 begin at %2, and omit any time in which it was a replica.")
                          .arg(health.member, clockText(health.countedSince, health.read));
     return sentences.join(u' ');
 }
