@@ -178,8 +178,7 @@ private:
         if (!session)
             return fail(failedHandshake(session.error(), way->proxy.get()));
         const auto opened = std::chrono::steady_clock::now();
-        if (const Result<> known =
-                checkHostKey(**session, config_, *shared_.interaction, shared_.hostKeyQuestions, stop_);
+        if (const Result<> known = checkHostKey(**session, config_, *shared_.interaction, shared_.hostKeyLocks, stop_);
             !known)
             return fail(known.error());
         Patience login(stop_, config_.connectLimit);

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/remote/ssh/connect_limiter.h"
+#include "core/remote/ssh/host_key.h"
 #include "core/remote/ssh/jump_host.h"
 #include "core/remote/ssh/refused_logins.h"
 #include "core/remote/ssh/session.h"
@@ -21,7 +22,7 @@ struct SharedState {
     const SshOptions options;
     ConnectLimiter limiter;
     SharedAnswers answers;
-    std::mutex hostKeyQuestions;
+    HostKeyLocks hostKeyLocks;
     RefusedLogins refusals;
     JumpHosts jumpHosts;
     std::mutex mutex;                  ///< for the members below

@@ -38,9 +38,16 @@ Result<OfferedKey> offeredKey(const Session &session)
                       QByteArray(text.get())};
 }
 
-// libssh's own writer appends to a last line that lacks its newline, and so spoils two keys.
-Result<> remember(const Session &session, const QString &path)
+std::mutex &questionLockOf(HostKeyLocks &locks, const Endpoint &endpoint)
 {
+    const std::lock_guard lock(locks.mutex);
+    return locks.questions[endpoint.knownName()];
+}
+
+// libssh's own writer appends to a last line that lacks its newline, and so spoils two keys.
+Result<> remember(const Session &session, const QString &path, HostKeyLocks &locks)
+{
+    const std::lock_guard lock(locks.mutex);
     char *line = nullptr;
     const bool exported = ssh_session_export_known_hosts_entry(session.raw(), &line) == SSH_OK;
     const TextHandle text(line);
@@ -78,7 +85,7 @@ tl::unexpected<Error> changed(const Session &session, const OfferedKey &key, con
 } // namespace
 
 Result<> checkHostKey(const Session &session, const HostConfig &config, InteractionHandler &interaction,
-                      std::mutex &questions, const std::stop_token &stop)
+                      HostKeyLocks &locks, const std::stop_token &stop)
 {
     const Result<OfferedKey> key = offeredKey(session);
     if (!key)
@@ -96,17 +103,17 @@ Result<> checkHostKey(const Session &session, const HostConfig &config, Interact
     ssh_options_set(session.raw(), SSH_OPTIONS_STRICTHOSTKEYCHECK, &strict);
     ssh_known_hosts_e known = ssh_session_is_known_server(session.raw());
     if (known == SSH_KNOWN_HOSTS_UNKNOWN || known == SSH_KNOWN_HOSTS_NOT_FOUND) {
-        const std::lock_guard lock(questions);
+        const std::lock_guard lock(questionLockOf(locks, session.endpoint()));
         // Another session may have been given the answer meanwhile.
         known = ssh_session_is_known_server(session.raw());
         if (known == SSH_KNOWN_HOSTS_UNKNOWN || known == SSH_KNOWN_HOSTS_NOT_FOUND) {
             const Endpoint &endpoint = session.endpoint();
             if (acceptsNew && !config.isListed) {
-                (void)remember(session, file); // ssh also continues if the file is not writable
+                (void)remember(session, file, locks); // ssh also continues if the file is not writable
                 return {};
             }
             if (interaction.acceptHostKey({endpoint.name, endpoint.knownName(), key->type, key->fingerprint}, stop))
-                return remember(session, file);
+                return remember(session, file, locks);
             if (stop.stop_requested())
                 return stopped(endpoint);
             return fail(

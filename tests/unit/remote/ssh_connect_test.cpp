@@ -5,6 +5,7 @@
 #include <QFile>
 
 #include <algorithm>
+#include <condition_variable>
 #include <thread>
 
 namespace howdah::test::ssh_connect_test {
@@ -172,6 +173,44 @@ TEST_F(SshConnectTest, anUnknownHostKeyIsAskedForAndRemembered)
     EXPECT_EQ(question.fingerprint, sshd().hostKeyFingerprint());
     EXPECT_TRUE(connect(sshd().address()));
     EXPECT_EQ(interaction->hostKeys.size(), 1) << "asked again";
+}
+
+/// Accepts a host key only once two questions are open together.
+class PairedInteraction final : public InteractionHandler {
+public:
+    bool acceptHostKey(const HostKeyQuestion &, const std::stop_token &) override
+    {
+        std::unique_lock lock(mutex_);
+        ++asked;
+        changed_.notify_all();
+        return changed_.wait_for(lock, std::chrono::seconds(20), [this] { return asked >= 2; });
+    }
+    std::optional<Secret> askSecret(const SecretQuestion &, const std::stop_token &) override { return std::nullopt; }
+
+    std::atomic<int> asked = 0;
+
+private:
+    std::mutex mutex_;
+    std::condition_variable changed_;
+};
+
+TEST_F(SshConnectTest, theKeysOfDifferentHostsAreAskedForTogetherAndEachOnce)
+{
+    forgetHostKey();
+    const LoopbackSshd other{QStringList()};
+    HostAddress second = other.address();
+    second.knownHostsFile = sshd().knownHostsFile();
+    const auto paired = std::make_shared<PairedInteraction>();
+    const TransportFactory factory = sshTransportFactory(paired, sshd().options());
+    std::atomic<int> connected = 0;
+    std::vector<std::jthread> threads;
+    threads.reserve(3);
+    for (const HostAddress &address : {sshd().address(), sshd().address(), second})
+        threads.emplace_back([&, address] { connected += factory(address, std::stop_token()) ? 1 : 0; });
+    threads.clear();
+    EXPECT_EQ(connected, 3);
+    EXPECT_EQ(paired->asked, 2);
+    EXPECT_EQ(knownHosts().count('\n'), 2);
 }
 
 TEST_F(SshConnectTest, aFileWithoutItsLastNewlineIsNotSpoilt)
