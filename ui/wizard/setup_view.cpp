@@ -115,8 +115,9 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     skip->setToolTip(tr("Keeps the present settings of the remaining steps"));
     skip->hide();
     connect(skip, &QPushButton::clicked, this, [this] { goTo(Step::Review); });
-    connect(this, &SetupView::stepChanged, skip,
-            [skip](Step step) { skip->setVisible(step == Step::Backups || step == Step::Network); });
+    connect(this, &SetupView::stepChanged, skip, [this, skip](Step step) {
+        skip->setVisible(skipped_.isEmpty() && (step == Step::Backups || step == Step::Network));
+    });
     footerLayout->addWidget(skip, 0, Qt::AlignBottom);
     footerLayout->addWidget(back_, 0, Qt::AlignBottom);
     footerLayout->addWidget(next_, 0, Qt::AlignBottom);
