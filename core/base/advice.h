@@ -4,6 +4,7 @@
 
 #include <concepts>
 #include <initializer_list>
+#include <type_traits>
 #include <utility>
 #include <vector>
 
@@ -24,12 +25,10 @@ struct NextTask {
 class Advice : public QString {
 public:
     Advice() = default;
-    template <typename Text>
-        requires(std::convertible_to<Text, QString> && !std::same_as<std::remove_cvref_t<Text>, Advice>)
-    Advice(Text &&text) // NOLINT(google-explicit-constructor,bugprone-forwarding-reference-overload): any text is advice
-        : QString(std::forward<Text>(text))
-    {
-    }
+    template <typename Text, typename = std::enable_if_t<
+                                 std::convertible_to<Text, QString> && !std::same_as<std::decay_t<Text>, Advice>>>
+    Advice(Text &&text) : QString(std::forward<Text>(text))
+    {}
 
     std::vector<NextTask> tasks;
 };

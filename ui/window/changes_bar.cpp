@@ -9,6 +9,24 @@
 
 namespace howdah::ui {
 
+namespace {
+
+/// `key`: a setting, or an item of a list, such as "postgres.users[bi]".
+QString changeName(const QString &key)
+{
+    const QString field = key.section(u'[', 0, 0);
+    const QString item = key.mid(field.size() + 1).chopped(key.endsWith(u']') ? 1 : 0);
+    if (key.startsWith(u"postgres.parameters."))
+        return key.section(u'.', 2);
+    if (field == u"postgres.users")
+        return ChangesBar::tr("user %1").arg(item);
+    if (field == u"postgres.databases")
+        return ChangesBar::tr("database %1").arg(item);
+    return field == u"hosts" ? ChangesBar::tr("host %1").arg(item) : fieldLabels().value(field, {key, {}}).label;
+}
+
+} // namespace
+
 ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
@@ -104,8 +122,7 @@ void ChangesBar::refresh()
                            monitor.facts().value(monitor.status().leader).patroniConfig.value_or(QJsonObject()));
     QStringList names;
     for (const QString &key : keys.mid(0, named))
-        names << (key.startsWith(u"postgres.parameters.") ? key.section(u'.', 2)
-                                                          : fieldLabels().value(key, {key, {}}).label);
+        names << changeName(key);
     if (keys.size() > named)
         names << QStringLiteral("…");
     card_->setHeadline(tr("%n change(s) not deployed: %1", nullptr, static_cast<int>(keys.size()))

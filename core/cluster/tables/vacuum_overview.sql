@@ -20,7 +20,7 @@ SELECT json_build_object(
     'autovacuum', current_setting('autovacuum')::bool,
     'freeze_max_age', current_setting('autovacuum_freeze_max_age')::bigint,
     'multixact_freeze_max_age', current_setting('autovacuum_multixact_freeze_max_age')::bigint,
-    -- A connection limit of -2 marks a database whose DROP DATABASE was interrupted. Vacuum ignores it.
+    -- A connection limit of -2 marks a database whose removal was interrupted. Vacuum ignores it.
     'databases', (SELECT json_agg(json_build_object('name', datname, 'connectable', datallowconn, 'template', datistemplate,
             'xid_age', age(datfrozenxid), 'multixact_age', mxid_age(datminmxid)) ORDER BY datname)
         FROM pg_database WHERE datconnlimit <> -2),

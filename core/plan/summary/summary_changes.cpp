@@ -2,6 +2,7 @@
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/users/access_changes.h"
 #include "core/plan/summary/summary_parts.h"
+#include "core/project/access/users.h"
 #include "core/project/file/yaml_parser.h"
 
 #include <QJsonArray>
@@ -116,6 +117,9 @@ QStringList describeStep(const Step &step)
         for (const FileDiff &diff : change.diffs)
             files << diff.path.section(QLatin1Char('/'), -1);
     }
+    // It only repeats the changes to the users.
+    if (files.removeAll(accessStateFile({}).section(QLatin1Char('/'), -1)) > 0 && files.isEmpty())
+        return {};
     if (kind == u"etcd" && !files.isEmpty())
         return {SummaryText::tr("Update the etcd configuration")};
     if ((kind == u"patroni" || kind == u"haproxy") && !files.isEmpty())

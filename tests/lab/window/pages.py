@@ -14,7 +14,7 @@ from program import Program  # noqa: E402
 
 
 def apply(person, picture, button):
-    person.await_text("Downtime", 120)
+    person.await_text("Changes: ", 120)
     person.picture(picture)
     person.act_when_enabled(person.find(BUTTON, button))
 
