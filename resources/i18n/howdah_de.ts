@@ -1981,13 +1981,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Allow connections from %1 to port %2 on %3. A firewall on the network or on %3 is blocking them.</source>
         <translation>Erlauben Sie Verbindungen von %1 zu Port %2 auf %3. Eine Firewall im Netzwerk oder auf %3 blockiert sie.</translation>
     </message>
-    <message numerus="yes">
-        <source>%1: %n corrupt page(s) detected in database %2.</source>
-        <translation>
-            <numerusform>%1: %n beschädigte Seite in Datenbank %2 erkannt.</numerusform>
-            <numerusform>%1: %n beschädigte Seiten in Datenbank %2 erkannt.</numerusform>
-        </translation>
-    </message>
     <message>
         <source>checksum verification failed; the disk, the memory or another program has altered the data</source>
         <translation>die Prüfung der Prüfsumme ist fehlgeschlagen; die Festplatte, der Arbeitsspeicher oder ein anderes Programm hat die Daten verändert</translation>
@@ -3300,6 +3293,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>When you no longer need the older backups, run pgbackrest expire with --no-checksum-page-error.</source>
         <translation>Wenn Sie die älteren Backups nicht mehr brauchen, führen Sie pgbackrest expire mit --no-checksum-page-error aus.</translation>
     </message>
+    <message>
+        <source>%1: %2 corrupt page detected in database %3.</source>
+        <translation>%1: %2 beschädigte Seite in Datenbank %3 erkannt.</translation>
+    </message>
+    <message>
+        <source>%1: %2 corrupt pages detected in database %3.</source>
+        <translation>%1: %2 beschädigte Seiten in Datenbank %3 erkannt.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -4214,16 +4215,16 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Transaktions-ID-Alter %1 (Autovacuum friert ab %2 ein), Multixact-Alter %3.</translation>
     </message>
     <message>
-        <source>The statistics cover what %1 has done as the leader since %2.</source>
-        <translation>Die Statistiken erfassen, was %1 seit %2 als Leader getan hat.</translation>
-    </message>
-    <message>
         <source>%1 is a standby. Vacuum runs on the primary site, so check it there.</source>
         <translation>%1 ist ein Standby. Vacuum läuft am Primärstandort; prüfen Sie es dort.</translation>
     </message>
     <message>
         <source>The parameter track_counts is off, so dead rows are not counted and autovacuum does not run. Set it to on.</source>
         <translation>Der Parameter track_counts ist aus, daher werden tote Zeilen nicht gezählt, und Autovacuum läuft nicht. Setzen Sie ihn auf on.</translation>
+    </message>
+    <message>
+        <source>The statistics of %1 begin at %2, and omit any time in which it was a replica.</source>
+        <translation>Die Statistiken von %1 beginnen bei %2 und erfassen keine Zeit, in der es Replikat war.</translation>
     </message>
 </context>
 <context>
@@ -17820,10 +17821,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>%1 können verloren gehen</translation>
     </message>
     <message>
-        <source>etcd is left with %1 healthy member(s) and needs %2 for quorum</source>
-        <translation>etcd hat noch %1 intakte(s) Mitglied(er) und benötigt %2 für das Quorum</translation>
-    </message>
-    <message>
         <source>If %1 fails now: </source>
         <translation>Wenn %1 jetzt ausfällt: </translation>
     </message>
@@ -17898,6 +17895,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>the most advanced replica</source>
         <translation>das aktuellste Replikat</translation>
+    </message>
+    <message>
+        <source>etcd is left with %1 of the %2 members that its quorum needs</source>
+        <translation>etcd hat nur noch %1 der %2 Mitglieder, die das Quorum benötigt</translation>
     </message>
 </context>
 <context>
@@ -24801,6 +24802,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>This backup contains pages with checksum errors. A restore uses it only on request.</source>
         <translation>Dieses Backup enthält Seiten mit Prüfsummenfehlern. Eine Wiederherstellung verwendet es nur auf Wunsch.</translation>
     </message>
+    <message>
+        <source>No recovery kit has been saved on this computer</source>
+        <translation>Auf diesem Computer wurde kein Wiederherstellungspaket gespeichert</translation>
+    </message>
+    <message>
+        <source>A kit rebuilds the cluster if this computer and the hosts are lost.</source>
+        <translation>Damit lässt sich der Cluster neu aufbauen, wenn dieser Computer und die Hosts verloren sind.</translation>
+    </message>
+    <message>
+        <source>Save recovery kit…</source>
+        <translation>Wiederherstellungspaket speichern…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::BackupsPage</name>
@@ -25206,6 +25219,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Apply changes…</source>
         <translation>Änderungen anwenden…</translation>
     </message>
+    <message>
+        <source>user %1</source>
+        <translation>Benutzer %1</translation>
+    </message>
+    <message>
+        <source>database %1</source>
+        <translation>Datenbank %1</translation>
+    </message>
+    <message>
+        <source>host %1</source>
+        <translation>Host %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ChartsTab</name>
@@ -25282,8 +25307,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Anzuzeigende Mitglieder</translation>
     </message>
     <message>
-        <source>One point per %1 · shaded: no data · ▾ event</source>
-        <translation>Ein Punkt pro %1 · schattiert: keine Daten · ▾ Ereignis</translation>
+        <source>One point per %1 · shaded: no data · ▾ new leader</source>
+        <translation>Ein Punkt pro %1 · schattiert: keine Daten · ▾ neuer Leader</translation>
     </message>
 </context>
 <context>
@@ -25555,10 +25580,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 ago</source>
         <translation>vor %1</translation>
-    </message>
-    <message>
-        <source>%1 could not archive %2</source>
-        <translation>%1 konnte %2 nicht archivieren</translation>
     </message>
     <message>
         <source>unknown</source>
@@ -25839,8 +25860,28 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Anderer Standort %1</translation>
     </message>
     <message>
-        <source>%1 interrupted, no leader</source>
-        <translation>%1 unterbrochen, kein Leader</translation>
+        <source>%1 in progress.</source>
+        <translation>%1 läuft.</translation>
+    </message>
+    <message>
+        <source>%1 interrupted, %2</source>
+        <translation>%1 unterbrochen, %2</translation>
+    </message>
+    <message>
+        <source>Data loss is unknown: no WAL position was recorded for the previous leader.</source>
+        <translation>Der Datenverlust ist unbekannt: Für den vorherigen Leader wurde keine WAL-Position aufgezeichnet.</translation>
+    </message>
+    <message>
+        <source>No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.</source>
+        <translation>Kein Datenverlust bis zur letzten Messung von %1 (%2). Spätere Schreibzugriffe auf %1 sind nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
+        <translation>Laut der letzten Messung von %2 (%3) gehen mindestens %1 WAL verloren. Spätere Schreibzugriffe auf %2 sind nicht bekannt.</translation>
+    </message>
+    <message>
+        <source>WAL archiving fails</source>
+        <translation>WAL-Archivierung scheitert</translation>
     </message>
 </context>
 <context>
@@ -27354,14 +27395,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Kein Mitglied ist für die Beförderung geeignet.</translation>
     </message>
     <message>
-        <source>Unknown: no WAL position was recorded for the previous leader.</source>
-        <translation>Unbekannt: Für den vorherigen Leader wurde keine WAL-Position aufgezeichnet.</translation>
-    </message>
-    <message>
-        <source>At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
-        <translation>Laut der letzten Messung von %2 (%3) gehen mindestens %1 WAL verloren. Spätere Schreibzugriffe auf %2 sind nicht bekannt.</translation>
-    </message>
-    <message>
         <source>Fail over to %1</source>
         <translation>Failover auf %1</translation>
     </message>
@@ -27372,10 +27405,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>First confirm that the old leader is shut down or isolated.</source>
         <translation>Bestätigen Sie zuerst, dass der alte Leader heruntergefahren oder isoliert ist.</translation>
-    </message>
-    <message>
-        <source>No data loss up to the last sample of %1 (%2). Any later writes on %1 are unknown.</source>
-        <translation>Kein Datenverlust bis zur letzten Messung von %1 (%2). Spätere Schreibzugriffe auf %1 sind nicht bekannt.</translation>
     </message>
     <message>
         <source>%1 holds the leader lock.</source>
@@ -27482,6 +27511,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>“%1” (%2)</source>
         <translation>„%1“ (%2)</translation>
+    </message>
+    <message>
+        <source>This field</source>
+        <translation>Dieses Feld</translation>
+    </message>
+    <message>
+        <source>in %1</source>
+        <translation>in %1</translation>
+    </message>
+    <message>
+        <source>in this field</source>
+        <translation>in diesem Feld</translation>
+    </message>
+    <message>
+        <source>this field</source>
+        <translation>dieses Feld</translation>
     </message>
 </context>
 <context>
@@ -27703,6 +27748,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Howdah does not connect to %1 until you trust its host key.</source>
         <translation>Howdah verbindet sich erst mit %1, wenn Sie dem Host-Schlüssel vertrauen.</translation>
+    </message>
+    <message>
+        <source>Also unknown:</source>
+        <translation>Ebenfalls unbekannt:</translation>
+    </message>
+    <message>
+        <source>Trust these %1 keys</source>
+        <translation>Diesen %1 Schlüsseln vertrauen</translation>
     </message>
 </context>
 <context>
@@ -28196,14 +28249,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>If %1 is promoted</source>
         <translation>Wenn %1 befördert wird</translation>
-    </message>
-    <message>
-        <source>At least %1 of WAL is lost, based on the last sample of %2 (%3). Any later writes on %2 are unknown.</source>
-        <translation>Laut der letzten Messung von %2 (%3) gehen mindestens %1 WAL verloren. Spätere Schreibzugriffe auf %2 sind nicht bekannt.</translation>
-    </message>
-    <message>
-        <source>Data loss is unknown: no WAL position was recorded for the previous leader.</source>
-        <translation>Der Datenverlust ist unbekannt: Für den vorherigen Leader wurde keine WAL-Position aufgezeichnet.</translation>
     </message>
     <message>
         <source>Fail over to %1…</source>
@@ -29386,6 +29431,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
             <numerusform>%n Sitzungen</numerusform>
         </translation>
     </message>
+    <message>
+        <source>lag too high: %1</source>
+        <translation>Rückstand zu groß: %1</translation>
+    </message>
+    <message>
+        <source>replay lag %1</source>
+        <translation>Wiedergaberückstand %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MembersModel</name>
@@ -30054,6 +30107,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Decommissioned</source>
         <translation>Außer Betrieb</translation>
+    </message>
+    <message>
+        <source>Stop %1…</source>
+        <translation>%1 stoppen…</translation>
     </message>
 </context>
 <context>
@@ -33159,10 +33216,6 @@ Nicht enthalten: %3.</translation>
         <translation>Adressformat ändern</translation>
     </message>
     <message>
-        <source>bucket.endpoint (default)</source>
-        <translation>bucket.endpunkt (Standard)</translation>
-    </message>
-    <message>
         <source>endpoint/bucket (self-hosted)</source>
         <translation>endpunkt/bucket (selbst gehostet)</translation>
     </message>
@@ -33382,6 +33435,10 @@ Nicht enthalten: %3.</translation>
         <source>Change the incremental backup schedule</source>
         <translation>Zeitplan der inkrementellen Backups ändern</translation>
     </message>
+    <message>
+        <source>bucket.endpoint</source>
+        <translation>bucket.endpunkt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestartDialog</name>
@@ -33574,6 +33631,22 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Allow corrupt pa&amp;ges if no intact backup leads to the target</source>
         <translation>Beschädi&amp;gte Seiten erlauben, wenn kein intaktes Backup zum Ziel führt</translation>
+    </message>
+    <message>
+        <source>Unknown until a restore test has measured it</source>
+        <translation>Unbekannt, bis ein Wiederherstellungstest sie gemessen hat</translation>
+    </message>
+    <message>
+        <source>%1 for a full restore to the present, plus the recovery itself</source>
+        <translation>%1 für eine vollständige Wiederherstellung bis zur Gegenwart, zuzüglich des Zurückholens</translation>
+    </message>
+    <message>
+        <source>%1 for a full restore to the present</source>
+        <translation>%1 für eine vollständige Wiederherstellung bis zur Gegenwart</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation>Dauer</translation>
     </message>
 </context>
 <context>
@@ -33993,6 +34066,10 @@ Nicht enthalten: %3.</translation>
         <source>Deploy and &amp;restart</source>
         <translation>Bereitstellen und &amp;neu starten</translation>
     </message>
+    <message>
+        <source>These are the remaining steps of the deployment.</source>
+        <translation>Dies sind die verbleibenden Schritte der Bereitstellung.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RoleField</name>
@@ -34178,10 +34255,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Comparing the hosts again…</source>
         <translation>Hosts werden erneut verglichen…</translation>
-    </message>
-    <message>
-        <source>started %1 · %2</source>
-        <translation>gestartet %1 · %2</translation>
     </message>
     <message>
         <source>taking longer than previous runs</source>
@@ -34725,6 +34798,14 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Next</source>
         <translation>&amp;Weiter</translation>
+    </message>
+    <message>
+        <source>Skip to Review</source>
+        <translation>Direkt zu „Überprüfen“</translation>
+    </message>
+    <message>
+        <source>Keeps the present settings of the remaining steps</source>
+        <translation>Behält die aktuellen Einstellungen der übrigen Schritte bei</translation>
     </message>
 </context>
 <context>
@@ -35510,10 +35591,6 @@ Nicht enthalten: %2.</translation>
         <translation>keine Daten</translation>
     </message>
     <message>
-        <source>Backup: %1</source>
-        <translation>Backup: %1</translation>
-    </message>
-    <message>
         <source>no data for this period</source>
         <translation>keine Daten für diesen Zeitraum</translation>
     </message>
@@ -35529,24 +35606,8 @@ Nicht enthalten: %2.</translation>
         <translation>asynchron</translation>
     </message>
     <message>
-        <source>not replicating</source>
-        <translation>repliziert nicht</translation>
-    </message>
-    <message>
-        <source>lag unknown</source>
-        <translation>Rückstand unbekannt</translation>
-    </message>
-    <message>
         <source>No leader</source>
         <translation>Kein Leader</translation>
-    </message>
-    <message>
-        <source>replay lag %1</source>
-        <translation>Wiedergaberückstand %1</translation>
-    </message>
-    <message>
-        <source>no leader to compare with</source>
-        <translation>kein Leader zum Vergleich</translation>
     </message>
     <message>
         <source>WAL archiving</source>
@@ -35565,24 +35626,12 @@ Nicht enthalten: %2.</translation>
         <translation>nicht in Verteilung; gelb: über Limit</translation>
     </message>
     <message>
-        <source>%1, receive lag %2</source>
-        <translation>%1, Empfangsrückstand %2</translation>
-    </message>
-    <message>
         <source>out: %1</source>
         <translation>ausgenommen: %1</translation>
     </message>
     <message>
         <source>Leader unknown</source>
         <translation>Leader unbekannt</translation>
-    </message>
-    <message>
-        <source>not listed by Patroni</source>
-        <translation>von Patroni nicht aufgeführt</translation>
-    </message>
-    <message>
-        <source>%1, lag too high</source>
-        <translation>%1, Rückstand zu groß</translation>
     </message>
     <message>
         <source>out</source>
@@ -36504,10 +36553,6 @@ Nicht enthalten: %2.</translation>
         <translation>&amp;Ereignisse</translation>
     </message>
     <message>
-        <source>List</source>
-        <translation>Liste</translation>
-    </message>
-    <message>
         <source>Go to Review</source>
         <translation>Zu „Überprüfen“</translation>
     </message>
@@ -36590,16 +36635,16 @@ Nicht enthalten: %2.</translation>
         <translation>Befehle anze&amp;igen…</translation>
     </message>
     <message>
-        <source>Check again</source>
-        <translation>Erneut prüfen</translation>
-    </message>
-    <message>
         <source>There is nothing to do.</source>
         <translation>Es ist nichts zu tun.</translation>
     </message>
     <message>
         <source>Querying the hosts without making changes…</source>
         <translation>Die Hosts werden abgefragt, ohne etwas zu ändern…</translation>
+    </message>
+    <message>
+        <source>Refresh</source>
+        <translation>Aktualisieren</translation>
     </message>
 </context>
 </TS>

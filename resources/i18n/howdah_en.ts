@@ -213,16 +213,6 @@
     </message>
 </context>
 <context>
-    <name>howdah::Alerts</name>
-    <message numerus="yes">
-        <source>%1: %n corrupt page(s) detected in database %2.</source>
-        <translation>
-            <numerusform>%1: %n corrupt page detected in database %2.</numerusform>
-            <numerusform>%1: %n corrupt pages detected in database %2.</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::ActivityTab</name>
     <message numerus="yes">
         <source>%n session(s)</source>
