@@ -8,6 +8,9 @@
 
 namespace howdah {
 
+// GCC reports a scoped enumerator that has the name of a type, such as Restart.
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wshadow"
 /// The tasks that the desktop app can open.
 enum class TaskId : int {
     None,
@@ -55,6 +58,7 @@ enum class TaskId : int {
     Users,
     ShowSetting ///< its subject is a key of the project file; keep it last
 };
+#pragma GCC diagnostic pop
 
 /// What an operation can take down or change while it runs. Each value includes the one before it.
 enum class OperationReach {

@@ -53,16 +53,18 @@ void DeploymentDialog::describe(OperationPreview &preview)
     if (shown->workflow)
         warnings += shown->workflow->reductions(*shown);
     QStringList restarts;
+    bool disconnects = false; // a reload of HAProxy keeps its sessions
     for (const howdah::Step &step : shown->plan.steps) {
         preview.steps << step.host + QStringLiteral(": ") + step.title;
         restarts << step.restarts();
+        disconnects = disconnects || (!step.restarts().isEmpty() && !step.id.endsWith(u"/haproxy"));
         for (const Note &note : step.notes())
             warnings << note.what;
     }
     warnings.removeDuplicates();
     restarts.removeDuplicates();
     preview.facts.push_back({tr("Restarts"), restarts.join(QStringLiteral(", "))});
-    if (preview.forecast->downtime.isEmpty() && !restarts.isEmpty())
+    if (preview.forecast->downtime.isEmpty() && disconnects)
         preview.forecast->downtime = tr("The clients of a service are disconnected when it restarts");
     preview.forecast->danger = std::max(1, preview.forecast->danger); // Enter in a field must not start it
 }

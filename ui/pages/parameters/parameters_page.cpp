@@ -168,7 +168,7 @@ void ParametersPage::showSource()
 void ParametersPage::showCurrent()
 {
     const QString typed = filter_->text().trimmed();
-    table_->setColumnHidden(ParameterModel::Running, !model_->hasRunningValues());
+    table_->setColumnHidden(ParameterModel::Running, !model_->hasRunningValues() && !workspace_.hasServed());
     add_->setEnabled(!typed.isEmpty());
     reset_->setEnabled(model_->hasOwn(filtered_->mapToSource(table_->currentIndex()).row()));
 }
