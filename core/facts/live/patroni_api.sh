@@ -28,7 +28,7 @@ ipv4() {
 # PORT: sets reach to the address at which a local client finds the port; fails when nothing listens there.
 reach() {
     reach=
-    hex=$(printf '%04X' "$1")
+    case $listening in LISTEN*) hex= ;; *) hex=$(printf '%04X' "$1") ;; esac # for /proc/net/tcp
     while read -r first hexed _ at _; do
         case $first/$at/$hexed/$at in
         LISTEN/*:"$1"/*) at=${at%:*} ;;

@@ -138,7 +138,18 @@ SELECT jsonb_build_object('name', current_database(),
         SELECT FROM pg_extension_update_paths(name) WHERE source = installed_version AND target = default_version AND path IS NOT NULL)));"
 
 # What the server does; pg_current_wal_lsn() is not to be had on a replica.
+# In a new session, parsing and planning take ten times as long as the execution. So the WITH clause replaces the system views that are used
+# repeatedly with narrower ones of the same name.
 live_sql="
+WITH pg_stat_activity AS MATERIALIZED (SELECT pid, CASE WHEN usesysid IS NOT NULL THEN pg_get_userbyid(usesysid) END AS usename, application_name,
+        backend_type, state, wait_event_type, xact_start, query_start, state_change, backend_xid, backend_xmin FROM pg_stat_get_activity(NULL)),
+    pg_stat_replication AS MATERIALIZED (SELECT sender.*, application_name, backend_xmin
+        FROM pg_stat_get_wal_senders() AS sender JOIN pg_stat_activity USING (pid)),
+    pg_replication_slots AS MATERIALIZED (TABLE pg_catalog.pg_replication_slots),
+    pg_stat_progress_vacuum AS (SELECT pid FROM pg_stat_get_progress_info('VACUUM')),
+    pg_stat_database AS MATERIALIZED (SELECT datname, pg_stat_get_db_xact_commit(oid) AS xact_commit, pg_stat_get_db_xact_rollback(oid) AS xact_rollback,
+        pg_stat_get_db_checksum_failures(oid) AS checksum_failures, pg_stat_get_db_checksum_last_failure(oid) AS checksum_last_failure
+        FROM (SELECT oid, datname FROM pg_database UNION ALL SELECT 0, NULL) AS with_shared_catalogs)
 SELECT jsonb_build_object(
     'in_recovery', pg_is_in_recovery(),
     'started', extract(epoch FROM pg_postmaster_start_time())::bigint,
@@ -225,6 +236,15 @@ closed_servers() {
     }
 }
 
+# Each connection makes a member start a backend, and a load balancer is polled every two seconds. So a test that found no closed server is valid
+# for five seconds.
+test_servers() {
+    IFS=. read -r uptime _ </proc/uptime
+    if [ -d "$shell_dir" ] && read -r expires <"$shell_dir/servers-open" && [ "$uptime" -lt "$expires" ]; then return; fi
+    closed=$(closed_servers)
+    if [ -n "$closed" ]; then printf '%s\n' "$closed"; elif [ -d "$shell_dir" ]; then echo "$((uptime + 5))" >"$shell_dir/servers-open"; fi
+}
+
 services() {
     postgres_uid=
     ! have setpriv || IFS=: read -r _ _ postgres_uid postgres_gid _ postgres_home _ <<END
@@ -261,7 +281,7 @@ END
     [ -r "$proxy_config" ] || proxy_config=/etc/haproxy/haproxy.cfg
     if [ "$proxies" = 1 ] && [ -r "$proxy_config" ]; then
         job proxies proxy_statistics
-        [ "$live" = 0 ] || ! have bash || job closed-servers closed_servers
+        [ "$live" = 0 ] || ! have bash || job closed-servers test_servers
     fi
     if [ "$live" = 1 ] && have journalctl; then
         [ "$etcd_port" -eq 0 ] || reach "$etcd_port" || with_units job last-words-etcd last_words etcd_failure 'etcd*'
