@@ -13490,6 +13490,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>after the last host is replaced, run pg_amcheck --all --heapallindexed, and rebuild each index that it reports</source>
         <translation>führen Sie nach dem Ersetzen des letzten Hosts pg_amcheck --all --heapallindexed aus, und erstellen Sie jeden gemeldeten Index neu</translation>
     </message>
+    <message>
+        <source>Remove %1 from Patroni&apos;s configuration</source>
+        <translation>%1 aus der Konfiguration von Patroni entfernen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -24524,6 +24528,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Restarts</source>
         <translation>Neustarts</translation>
     </message>
+    <message>
+        <source>The hosts need no change. Apply verifies the cluster and records the project on them.</source>
+        <translation>Die Hosts brauchen keine Änderung. „Anwenden“ prüft den Cluster und speichert das Projekt auf ihnen.</translation>
+    </message>
+    <message>
+        <source>The project has other changes, which format disks</source>
+        <translation>Das Projekt enthält weitere Änderungen, die Festplatten formatieren</translation>
+    </message>
+    <message>
+        <source>Click “Open Review” to see the disks and to deploy.</source>
+        <translation>Öffnen Sie „Überprüfen“, um die Festplatten zu sehen und bereitzustellen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AuthorityDialog</name>
@@ -33490,16 +33506,28 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::RestartFlow</name>
     <message>
-        <source>The rolling restart was not started, because Patroni has not reported a pending restart of %1</source>
-        <translation>Der rollierende Neustart wurde nicht begonnen, weil Patroni keinen ausstehenden Neustart von %1 gemeldet hat</translation>
-    </message>
-    <message>
-        <source>Check the members in Monitor, then click “Rolling restart…” in the result of the deployment.</source>
-        <translation>Prüfen Sie die Mitglieder im Monitor, und klicken Sie dann im Ergebnis der Bereitstellung auf „Rollierender Neustart…“.</translation>
-    </message>
-    <message>
         <source>Rolling restart…</source>
         <translation>Rollierender Neustart…</translation>
+    </message>
+    <message>
+        <source>Patroni has not reported a pending restart of %1</source>
+        <translation>Patroni hat keinen ausstehenden Neustart von %1 gemeldet</translation>
+    </message>
+    <message>
+        <source>The rolling restart was not started: %1</source>
+        <translation>Der rollierende Neustart wurde nicht begonnen: %1</translation>
+    </message>
+    <message>
+        <source>When the deployment is complete and the cluster is healthy, click “Rolling restart…” in its result.</source>
+        <translation>Wenn die Bereitstellung abgeschlossen und der Cluster in Ordnung ist, klicken Sie in ihrem Ergebnis auf „Rollierender Neustart…“.</translation>
+    </message>
+    <message>
+        <source>the deployment was not verified</source>
+        <translation>die Bereitstellung wurde nicht verifiziert</translation>
+    </message>
+    <message>
+        <source>read-only mode is on</source>
+        <translation>der Nur-Lese-Modus ist eingeschaltet</translation>
     </message>
 </context>
 <context>
@@ -35147,6 +35175,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Review this site</source>
         <translation>Diesen Standort überprüfen</translation>
+    </message>
+    <message>
+        <source>The project of %1 has changed, so review and deploy it afterwards.</source>
+        <translation>Das Projekt von %1 hat sich geändert. Überprüfen Sie es danach, und stellen Sie es bereit.</translation>
     </message>
 </context>
 <context>

@@ -138,6 +138,8 @@ void ClusterMonitor::followEdit(const Project &project)
         }
     }
     status_ = clusterStatus(project_, facts_);
+    if (hosts_.isEmpty())
+        lastLeader_.clear();
     if (hasAnswers())
         conclude();
     else

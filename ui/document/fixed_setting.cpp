@@ -11,8 +11,9 @@ void fixOnceDeployed(QWidget &editor, Workspace &workspace)
 {
     const auto follow = [&editor, &workspace, ownTip = editor.toolTip()] {
         const std::shared_ptr<const ComparedPlan> compared = workspace.comparison.latest();
-        const bool isFixed = !workspace.monitor.lastLeader().isEmpty() && !workspace.document.hasProblems()
-                             && (!compared || compared->plan.blocked.empty());
+        const bool isRemoved = workspace.deployment.info().name == u"decommission";
+        const bool isFixed = !workspace.monitor.lastLeader().isEmpty() && !isRemoved
+                             && !workspace.document.hasProblems() && (!compared || compared->plan.blocked.empty());
         editor.setEnabled(!isFixed);
         editor.setToolTip(isFixed ? QCoreApplication::translate("howdah::ui::FixedSetting",
                                                                 "A deployment cannot change this in a running cluster")

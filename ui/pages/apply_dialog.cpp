@@ -1,9 +1,11 @@
 #include "ui/pages/apply_dialog.h"
 
 #include "core/cluster/operation/downtime.h"
+#include "ui/document/secrets/vault_card.h"
 #include "ui/wizard/review/deploy_gate.h"
 
 #include <QCheckBox>
+#include <QFormLayout>
 #include <QPushButton>
 
 #include <algorithm>
@@ -41,6 +43,7 @@ ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
     accept_->setObjectName(QStringLiteral("acceptWarnings"));
     accept_->setAutoDefault(false);
     accept_->setSizePolicy(QSizePolicy::Fixed, QSizePolicy::Fixed);
+    inputs()->addRow(new VaultCard(workspace.vault, workspace.document.project().cluster));
     addConfirmation(restart_);
     addConfirmation(accept_);
     connect(addButton(tr("Open Re&view")), &QPushButton::clicked, this, [this] {
@@ -55,7 +58,9 @@ ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
         }
     });
     connect(&workspace.document, &ProjectDocument::changed, this, &ApplyDialog::refresh);
-    connect(&workspace.vault, &SecretVault::statusChanged, this, &ApplyDialog::refresh);
+    const auto replanIfDue = [this] { isDue_ ? replan() : refresh(); };
+    connect(&workspace.vault, &SecretVault::statusChanged, this, replanIfDue, Qt::QueuedConnection);
+    connect(&workspace.comparison, &Comparison::runningChanged, this, replanIfDue, Qt::QueuedConnection);
     connect(&workspace.comparison, &Comparison::runningChanged, this, &ApplyDialog::showComparison);
     connect(&workspace.comparison, &Comparison::changed, this, &ApplyDialog::showComparison);
     showComparison();
@@ -64,11 +69,12 @@ ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
 void ApplyDialog::replan()
 {
     Workspace &shared = workspace();
-    if (!shared.comparison.isRunning() && !shared.document.hasProblems() && shared.missingSecrets().isEmpty()
-        && shared.vault.status() == SecretVault::Status::Open) {
+    isDue_ = shared.comparison.isRunning() || shared.vault.status() != SecretVault::Status::Open;
+    if (!isDue_ && !shared.document.hasProblems() && shared.missingSecrets().isEmpty()) {
         shared.comparison.clear();
         shared.compare();
     }
+    refresh();
 }
 
 void ApplyDialog::showComparison()
@@ -90,10 +96,19 @@ void ApplyDialog::describe(OperationPreview &preview)
     const DeployGate gate = deployGate(workspace(), QDateTime::currentDateTimeUtc());
     const bool isWaiting =
         workspace().comparison.isRunning() || workspace().vault.status() == SecretVault::Status::Busy;
-    if (isWaiting)
+    if (gate.open && gate.nothingToDo && shown_) {
+        preview.forecast = shown_->forecast;
+        preview.status = tr("The hosts need no change. Apply verifies the cluster and records the project on them.");
+    } else if (isWaiting) {
         preview.status = tr("Comparing the project with the hosts…");
-    else if (!preview.refusal && !preview.forecast)
+    } else if (!preview.refusal && !preview.forecast) {
         preview.refusal = refusalOfGate(gate);
+    }
+    if (!summary_.disks.empty() && !preview.refusal)
+        preview.refusal = Error{ErrorKind::Blocked,
+                                tr("The project has other changes, which format disks"),
+                                tr("Click “Open Review” to see the disks and to deploy."),
+                                {}};
     if (!gate.open && !preview.refusal)
         preview.obstacle = gate.reason;
     if (preview.forecast)

@@ -33,6 +33,7 @@ private:
 
     std::shared_ptr<const ComparedPlan> shown_;
     PlanSummary summary_; ///< of shown_
+    bool isDue_ = false;  ///< a comparison has to wait for the secret store or for another one
     QCheckBox *restart_;
     QPushButton *accept_;
 };

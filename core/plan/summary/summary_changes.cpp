@@ -95,6 +95,8 @@ QStringList dynamicConfigChanges(const Step &step)
 {
     QStringList lines;
     for (const Change &change : step.changes) {
+        if (change.diffs.empty()) // it removes parameters
+            lines << change.summary;
         for (const FileDiff &diff : change.diffs) {
             const Result<YamlValue> before = parseYaml(diff.before.toUtf8(), QString());
             const Result<YamlValue> after = parseYaml(diff.after.toUtf8(), QString());

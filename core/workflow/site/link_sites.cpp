@@ -114,6 +114,7 @@ Project standbyProjectLike(const Project &primary, const QString &cluster)
         own.roles = host.roles;
     }
     standby.disks.allowWipe.clear();
+    standby.acceptedWarnings.removeAll(QStringLiteral("system-disk")); // its disks are chosen anew
     standby.postgres.firstLeader.clear();
     standby.postgres.stopOtherServers.clear();
     standby.backup.startFromBackup = false;

@@ -15,19 +15,26 @@ RestartFlow::RestartFlow(Workspace &workspace, QObject *parent) : QObject(parent
     connect(&workspace, &Workspace::wasReset, &patience_, &QTimer::stop);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &RestartFlow::restartWhenSeen, Qt::QueuedConnection);
     connect(&patience_, &QTimer::timeout, this, [this] {
-        Q_EMIT refused(
-            {ErrorKind::Timeout,
-             tr("The rolling restart was not started, because Patroni has not reported a pending restart of %1")
-                 .arg(pending_.join(QStringLiteral(", "))),
-             tr("Check the members in Monitor, then click “Rolling restart…” in the result of the deployment."),
-             {}});
+        reportNotStarted(
+            tr("Patroni has not reported a pending restart of %1").arg(pending_.join(QStringLiteral(", "))));
     });
+}
+
+void RestartFlow::reportNotStarted(const QString &why)
+{
+    Q_EMIT refused(
+        {ErrorKind::Blocked,
+         tr("The rolling restart was not started: %1").arg(why),
+         tr("When the deployment is complete and the cluster is healthy, click “Rolling restart…” in its result."),
+         {}});
 }
 
 void RestartFlow::followDeployment()
 {
     const bool isAgreed = std::exchange(isAgreed_, false);
     const std::optional<DeploymentEnd> &end = workspace_.deployment.end();
+    if (isAgreed && !(end && end->isProven()))
+        reportNotStarted(tr("the deployment was not verified"));
     if (!end || !end->settings)
         return;
     pending_.clear();
@@ -56,7 +63,9 @@ void RestartFlow::restartWhenSeen()
     if (!patience_.isActive() || !std::ranges::all_of(pending_, isSeen))
         return;
     patience_.stop();
-    if (!workspace_.isReadOnly())
+    if (workspace_.isReadOnly())
+        reportNotStarted(tr("read-only mode is on"));
+    else
         Q_EMIT workspace_.operations.showRequested(
             &OperationRun::launch(workspace_, RollingRestart{RollingRestart::Of::All, true}));
 }

@@ -21,6 +21,7 @@ Q_SIGNALS:
     void refused(const howdah::Error &why);
 
 private:
+    void reportNotStarted(const QString &why);
     void followDeployment();
     void restartWhenSeen();
 

@@ -78,8 +78,10 @@ void StandbyGuide::refresh()
     const SiteStatus site = workspace_.monitor.status().site.value_or(SiteStatus());
     if (isNewStandby_ && workspace_.hasServed())
         QSettings().remove(newStandbyKey(project.peerSite.id));
+    if (site.peerRole != SiteRole::Unknown) // it may have been deployed from elsewhere
+        QSettings().remove(newStandbyKey(project.id));
     const QFileInfo standby(newStandbyOf(project.id));
-    if (standby.isFile() && site.peerRole == SiteRole::Unknown)
+    if (standby.isFile())
         say(Tone::Accent, tr("The standby site in %1 is not deployed yet").arg(standby.fileName()), {}, tr("Continue"));
     else if (workspace_.deployment.isRunning() || project.peerSite.cluster.isEmpty())
         hide();
@@ -99,7 +101,11 @@ void StandbyGuide::showProgress()
                 .arg(peer.cluster)
                 .arg(update_->summary().count(StepState::Finished))
                 .arg(update_->compared()->plan.steps.size()),
-            tr("The deployment of %1 starts afterwards.").arg(own), tr("Show log"));
+            (reviewed_ && !workspace_.hasChangedDesignSince(reviewed_->project)
+                 ? tr("The deployment of %1 starts afterwards.")
+                 : tr("The project of %1 has changed, so review and deploy it afterwards."))
+                .arg(own),
+            tr("Show log"));
     } else if (reviewed_) {
         say(Tone::Accent, tr("The primary site %1 is ready").arg(peer.cluster),
             tr("Comparing the hosts of %1 again before the deployment…").arg(own));

@@ -9,10 +9,12 @@
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/withheld_slots.h"
 #include "core/project/start_parameters.h"
+#include "core/record/cluster_record.h"
 #include "core/resource/act.h"
 #include "core/tools/tool_calls.h"
 
 #include <QJsonArray>
+#include <QJsonDocument>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -168,19 +170,59 @@ Difference differenceOf(const YamlNode::Map &wanted, const HostFacts &facts)
     return {before, emitYaml(wanted)};
 }
 
+Command editConfig(const PlanContext &context, const QByteArray &changes)
+{
+    return patronictlCall(context.paths.patroniConfig(),
+                          {QStringLiteral("edit-config"), QStringLiteral("--apply"), QStringLiteral("-"),
+                           QStringLiteral("--force"), context.project.cluster})
+        .withInput(changes);
+}
+
 Act setConfig(const PlanContext &context, const Difference &config)
 {
     const QString before = QString::fromUtf8(config.before);
     const QString after = QString::fromUtf8(config.after);
     return Act{PlanText::tr("Set the dynamic configuration in the DCS"),
                [same = before == after](const HostFacts &) { return same; },
-               {patronictlCall(context.paths.patroniConfig(),
-                               {QStringLiteral("edit-config"), QStringLiteral("--apply"), QStringLiteral("-"),
-                                QStringLiteral("--force"), context.project.cluster})
-                    .withInput(config.after)},
+               {editConfig(context, config.after)},
                {FileDiff{PlanText::tr("dynamic configuration of %1").arg(context.project.cluster), before, after,
                          unifiedDiff(before, after)}},
                {}};
+}
+
+/// The parameters that were removed from the project and still have its value in the DCS. Any other value is the DBA's own.
+QStringList removedParameters(const PlanContext &context, const HostFacts &leader)
+{
+    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    if (!record)
+        return {};
+    QMap<QString, QString> deployed = record->project.postgres.parameters;
+    // A deployment is recorded before its first step, so an interrupted one may not have removed them.
+    for (auto revision = record->revisions.rbegin(); revision != record->revisions.rend() && !revision->finished;
+         ++revision) {
+        for (const RecordedChange &change : revision->settings) {
+            if (change.key.startsWith(u"postgres.parameters.") && change.after.isEmpty())
+                deployed.insert(change.key.section(QLatin1Char('.'), 2), change.before);
+        }
+    }
+    const QMap<QString, QString> found = parametersIn(leader.patroniConfig.value_or(QJsonObject()));
+    const QStringList wanted = wantedParameters(context).keys();
+    QStringList removed;
+    for (const auto &[name, value] : deployed.asKeyValueRange()) {
+        if (found.contains(name) && found.value(name) == value && !wanted.contains(name, Qt::CaseInsensitive))
+            removed << name;
+    }
+    return removed;
+}
+
+Act resetParameters(const PlanContext &context, const QStringList &names)
+{
+    QJsonObject parameters;
+    for (const QString &name : names)
+        parameters.insert(name, QJsonValue::Null);
+    const QJsonObject patch{{QLatin1String(serverPart), QJsonObject{{QStringLiteral("parameters"), parameters}}}};
+    return Act::always(PlanText::tr("Remove %1 from Patroni's configuration").arg(names.join(QStringLiteral(", "))),
+                       {editConfig(context, QJsonDocument(patch).toJson(QJsonDocument::Compact))});
 }
 
 /// A plan without a restart must not be taken for one whose settings are in force at once.
@@ -213,8 +255,10 @@ void planSettings(const PlanContext &context, YamlNode::Map part, PlanBuilder &p
     if (step.add(setConfig(context, differenceOf(part, facts)))) {
         step.note(lostRules(context));
         step.note(bypassNotes(context));
-        step.note(awaitedRestart(context, facts));
     }
+    if (const QStringList removed = removedParameters(context, facts); !removed.isEmpty())
+        step.add(resetParameters(context, removed));
+    step.note(awaitedRestart(context, facts));
     plan.add(std::move(step));
 }
 
@@ -226,7 +270,7 @@ bool settingsComeFirst(const PlanContext &context)
         || !context.factsOf(*context.leader).patroniConfig)
         return false;
     const Difference server = differenceOf(partOf(wantedConfig(context), true), context.factsOf(*context.leader));
-    return server.before != server.after;
+    return server.before != server.after || !removedParameters(context, context.factsOf(*context.leader)).isEmpty();
 }
 
 void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
@@ -260,7 +304,8 @@ QStringList parametersAwaitingRestart(const PlanContext &context, const HostFact
     const QMap<QString, QString> found = parametersIn(leader.patroniConfig.value_or(QJsonObject()));
     QMap<QString, QString> wanted = wantedParameters(context);
     wanted.remove(QStringLiteral("shared_preload_libraries")); // new libraries have their restart in the plan
-    QStringList waiting;
+    QStringList waiting = removedParameters(context, leader);
+    waiting.removeIf([](const QString &name) { return !needsRestart(name); });
     for (const auto &[name, value] : wanted.asKeyValueRange()) {
         const ParameterForm form = leader.settings ? leader.settings->inForce.value(name).form : ParameterForm();
         if (needsRestart(name) && !isSameValue(found.value(name), value, form))

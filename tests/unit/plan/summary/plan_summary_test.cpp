@@ -1,5 +1,6 @@
 #include "core/plan/summary/plan_summary.h"
 
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gmock/gmock.h>
@@ -216,6 +217,30 @@ TEST(PlanSummary, FindsARemovedMemberWithoutALoadBalancer)
     removeHost(simulation, "pg2");
     addHost(simulation, planHost("pg5", "10.1.0.15", {Role::Postgres, Role::Etcd}));
     EXPECT_EQ(summaryOf(simulation).changes.value(0), "Remove member pg2");
+}
+
+TEST(RemovedParameter, is_removed_from_the_cluster_unless_it_was_changed_by_hand)
+{
+    Project project = plainProject();
+    project.postgres.parameters.insert("max_files_per_process", "2000");
+    Simulation cluster = converged(project);
+    recordAs(cluster, "alice");
+    cluster.project.postgres.parameters.remove("max_files_per_process");
+    const auto removals = [&] {
+        const Plan made = plan(cluster.project, cluster.facts, cluster.inputs);
+        EXPECT_TRUE(made.blocked.empty());
+        return summarizePlan(cluster.project, cluster.facts, made).awaitRestart;
+    };
+    cluster.inputs.origin.overwriteUpTo = 9;
+    EXPECT_EQ(removals(), QStringList{"max_files_per_process"});
+    recordAs(cluster, "alice", false);
+    EXPECT_EQ(removals(), QStringList{"max_files_per_process"}) << "after an interrupted deployment";
+    for (HostFacts &host : cluster.facts) {
+        if (host.patroniConfig)
+            host.patroniConfig =
+                QJsonDocument::fromJson(QJsonDocument(*host.patroniConfig).toJson().replace("2000", "3000")).object();
+    }
+    EXPECT_EQ(removals(), QStringList());
 }
 
 } // namespace

@@ -2,6 +2,8 @@
 
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/pages/scenes.h"
+#include "tests/unit/ui/wizard_review/compared.h"
+#include "ui/wizard/review/deploy_gate.h"
 
 #include <gtest/gtest.h>
 
@@ -73,6 +75,29 @@ TEST_F(ApplyDialogs, APlanForAnEarlierProjectIsNotApplied)
     ASSERT_TRUE(dialog_->actionButton()->isEnabled());
     workspace_->document.undoStack()->undo();
     EXPECT_FALSE(dialog_->actionButton()->isEnabled());
+}
+
+TEST_F(ApplyDialogs, DisksAreFormattedOnlyFromReview)
+{
+    workspace_->comparison.show(withNewReplica(*workspace_));
+    ASSERT_TRUE(ui::deployGate(*workspace_, QDateTime::currentDateTimeUtc()).open);
+    EXPECT_FALSE(ui::ApplyDialog(*workspace_).actionButton()->isEnabled());
+}
+
+TEST_F(ApplyDialogs, AChangeThatNeedsNoStepIsRecorded)
+{
+    change([](Project &project) { project.acceptedWarnings << "no-heartbeat"; });
+    ASSERT_TRUE(workspace_->comparison.latest()->plan.isEmpty());
+    dialog_->actionButton()->click();
+    EXPECT_EQ(restart_, false);
+}
+
+TEST_F(ApplyDialogs, ItComparesOnceTheSecretStoreIsFree)
+{
+    workspace_->vault.set("user/bi_alt", Secret(QByteArray("new")));
+    ui::ApplyDialog dialog(*workspace_);
+    dialog.replan();
+    EXPECT_TRUE(waitUntil([&] { return workspace_->comparison.latest() != nullptr; }));
 }
 
 TEST_F(ApplyDialogs, AWarningMustBeAcceptedFirst)

@@ -67,11 +67,14 @@ TEST_F(RestartFlows, WithoutAgreementItIsOnlyOffered)
 
 TEST_F(RestartFlows, AnAgreementEndsWithADeploymentThatIsNotVerified)
 {
+    int reports = 0;
+    QObject::connect(&flow_, &ui::RestartFlow::refused, &flow_, [&] { ++reports; });
     flow_.restartAfterDeployment();
     endDeployment(Error{ErrorKind::NotConverged, "not healthy", {}, {}});
     endDeployment();
     seePending({"pg1", "pg2", "pg3"});
     EXPECT_EQ(restarts(), 0U);
+    EXPECT_EQ(reports, 1);
 }
 
 } // namespace
