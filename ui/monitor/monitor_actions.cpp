@@ -446,8 +446,8 @@ void MonitorActions::restartAll()
 
 void MonitorActions::askForNewHost(bool replaces)
 {
-    using Task = NewHostDialog::Task;
-    auto *dialog = new NewHostDialog(workspace_, replaces ? Task::ReplaceHost : Task::AddReplica, member_, window_);
+    using Kind = NewHostDialog::Task;
+    auto *dialog = new NewHostDialog(workspace_, replaces ? Kind::ReplaceHost : Kind::AddReplica, member_, window_);
     connect(dialog, &NewHostDialog::reviewRequested, this, &MonitorActions::reviewRequested);
     connect(dialog, &NewHostDialog::replacementRequested, this, &MonitorActions::replacementRequested);
     connect(dialog, &NewHostDialog::switchoverRequested, switchover, &QAction::trigger);

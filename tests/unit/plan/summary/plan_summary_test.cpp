@@ -3,6 +3,8 @@
 #include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
+#include <QJsonDocument>
+
 #include <gmock/gmock.h>
 
 #include <algorithm>
