@@ -27,11 +27,11 @@ protected:
         addMember("pg1", leader_);
     }
 
-    void addMember(const QString &name, std::shared_ptr<TemporaryPostgres> server)
+    void addMember(const QString &name, const std::shared_ptr<TemporaryPostgres> &server)
     {
         project_.hosts.emplace_back().name = name;
         status_.members.emplace_back().name = name;
-        servers_.insert(name, std::move(server));
+        servers_.insert(name, server);
     }
     std::shared_ptr<TemporaryPostgres> addReplica(const QByteArray &settings = {})
     {
