@@ -114,7 +114,7 @@ Project standbyProjectLike(const Project &primary, const QString &cluster)
         own.roles = host.roles;
     }
     standby.disks.allowWipe.clear();
-    standby.acceptedWarnings.removeAll(QStringLiteral("system-disk")); // its disks are chosen anew
+    standby.acceptedWarnings.removeAll(QStringLiteral("system-disk")); // the standby has its own disks
     standby.postgres.firstLeader.clear();
     standby.postgres.stopOtherServers.clear();
     standby.backup.startFromBackup = false;
