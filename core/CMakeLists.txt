@@ -10,6 +10,7 @@ function(howdah_core_library folder)
 endfunction()
 
 howdah_core_library(base)
+howdah_core_library(manual)
 howdah_core_library(project howdah_base)
 howdah_core_library(import howdah_base howdah_project)
 howdah_core_library(secrets howdah_base)
@@ -46,6 +47,11 @@ qt_add_resources(howdah_render templates PREFIX /templates BASE "${CMAKE_SOURCE_
 
 # So is what PostgreSQL knows of its parameters.
 qt_add_resources(howdah_project parameters PREFIX /parameters BASE "${CMAKE_CURRENT_SOURCE_DIR}/project" FILES "${CMAKE_CURRENT_SOURCE_DIR}/project/parameters.txt")
+
+# So is the manual. Its README is only for those who browse the folder.
+file(GLOB manual CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md" "${CMAKE_SOURCE_DIR}/resources/help/*/*.md")
+list(FILTER manual EXCLUDE REGEX "/README\\.md$")
+qt_add_resources(howdah_manual help PREFIX /help BASE "${CMAKE_SOURCE_DIR}/resources/help" FILES ${manual})
 
 # So are the scripts that run on hosts, each by its file name. The modules of the Python package keep their path.
 file(GLOB_RECURSE host_scripts CONFIGURE_DEPENDS *.sh *.py *.pl *.sql)

@@ -38,8 +38,7 @@ howdah_ui_library(monitor howdah_ui_run howdah_ui_wizard_disks howdah_ui_wizard_
 howdah_ui_library(pages howdah_ui_monitor howdah_ui_wizard_postgres)
 howdah_ui_library(wizard howdah_ui_document)
 howdah_ui_library(window howdah_ui_wizard howdah_ui_wizard_hosts howdah_ui_wizard_disks howdah_ui_wizard_postgres howdah_ui_wizard_backups
-    howdah_ui_wizard_network howdah_ui_wizard_alerting howdah_ui_wizard_review howdah_ui_pages howdah_ui_run howdah_ui_start howdah_ui_monitor Qt6::DBus)
-file(GLOB help CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/help/*.md" "${CMAKE_SOURCE_DIR}/resources/help/*/*.md")
-qt_add_resources(howdah_ui_window help PREFIX /help BASE "${CMAKE_SOURCE_DIR}/resources/help" FILES ${help})
+    howdah_ui_wizard_network howdah_ui_wizard_alerting howdah_ui_wizard_review howdah_ui_pages howdah_ui_run howdah_ui_start howdah_ui_monitor
+    howdah_manual Qt6::DBus)
 file(GLOB pictures CONFIGURE_DEPENDS "${CMAKE_SOURCE_DIR}/resources/pictures/*.png")
 qt_add_resources(howdah_ui_window pictures PREFIX / BASE "${CMAKE_SOURCE_DIR}/resources" FILES ${pictures})

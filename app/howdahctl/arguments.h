@@ -18,6 +18,7 @@ inline constexpr auto memberKind = "MEMBER";
 inline constexpr auto hostKind = "HOST";
 inline constexpr auto databaseKind = "DATABASE";
 inline constexpr auto secretKind = "SECRET";
+inline constexpr auto pageKind = "PAGE";
 inline constexpr auto timeKind = "TIME";
 inline constexpr auto clusterKind = "NAME"; ///< typed by a person who has read what is lost, and offered by nobody
 

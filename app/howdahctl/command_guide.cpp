@@ -64,7 +64,7 @@ void addCommandGuide(CLI::App &app)
     app.formatter(std::make_shared<GuideFormatter>());
     app.footer(exitCodes
                + "\n\nExamples:\n  howdahctl new prod.howdah\n  howdahctl deploy prod.howdah\n"
-                 "  howdahctl status prod.howdah\n  howdahctl restore --help");
+                 "  howdahctl status prod.howdah\n  howdahctl restore --help\n  howdahctl manual troubleshooting");
 }
 
 } // namespace howdah::ctl

@@ -5,6 +5,7 @@
 #include "app/howdahctl/commands/clone_command.h"
 #include "app/howdahctl/commands/copies_command.h"
 #include "app/howdahctl/commands/kit_commands.h"
+#include "app/howdahctl/commands/manual_command.h"
 #include "app/howdahctl/commands/monitoring_commands.h"
 #include "app/howdahctl/commands/nagios_check.h"
 #include "app/howdahctl/commands/operation_commands.h"
@@ -319,8 +320,10 @@ int main(int argc, char **argv)
         print(QString::fromUtf8(QJsonDocument(howdah::projectSchema()).toJson()).trimmed());
     });
 
+    addManualCommand(app, arguments, code);
+
     addCommandGuide(app);
-    if (howdah::usage::answers(usageOf(app), namesInProject))
+    if (howdah::usage::answers(usageOf(app), namesOfKind))
         return Success;
     try {
         app.parse(argc, argv);

@@ -4,6 +4,7 @@
 #include "app/howdahctl/command_guide.h"
 
 #include "core/base/home_path.h"
+#include "core/manual/manual.h"
 #include "core/project/file/project_file.h"
 #include "core/project/required_secrets.h"
 
@@ -59,8 +60,10 @@ usage::Command usageOf(const CLI::App &app)
     return command;
 }
 
-QStringList namesInProject(const QString &kind, const QStringList &places)
+QStringList namesOfKind(const QString &kind, const QStringList &places)
 {
+    if (kind == QLatin1String(pageKind))
+        return manualPages();
     const Result<Project> project = loadProject(fileOf(places.value(0)), Purpose::Tend);
     if (!project)
         return {};

@@ -33,6 +33,9 @@ std::vector<TaskRow> TaskText::rows()
     const char *removal = "Remove";
     return {
         {.name = "new", .command = "new", .group = setup, .examples = "new prod.howdah"},
+        {.name = "manual", .command = "manual", .group = setup,
+         .examples = "manual\n"
+                     "manual recovery"},
         {.name = "schema", .command = "schema", .group = setup, .examples = "schema"},
         {.name = "ping", .id = TaskId::Ping, .title = QT_TR_NOOP("Log in again"),
          .command = "ping", .group = setup, .examples = "ping prod.howdah"},

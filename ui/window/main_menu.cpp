@@ -1,9 +1,9 @@
 #include "ui/window/main_menu.h"
 
+#include "core/manual/manual.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/theme/icons.h"
 #include "ui/window/help/context_help.h"
-#include "ui/window/help/manual.h"
 #include "ui/window/locator.h"
 
 #include <QMenuBar>

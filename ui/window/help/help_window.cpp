@@ -1,8 +1,8 @@
 #include "ui/window/help/help_window.h"
 
+#include "core/manual/manual.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/screen_room.h"
-#include "ui/window/help/manual.h"
 #include "ui/window/help/manual_view.h"
 
 #include <QHBoxLayout>

@@ -1,6 +1,6 @@
 #include "ui/window/help/manual_view.h"
 
-#include "ui/window/help/manual.h"
+#include "core/manual/manual.h"
 
 #include <QFileInfo>
 #include <QRegularExpression>

@@ -1,4 +1,4 @@
-#include "ui/window/help/manual.h"
+#include "core/manual/manual.h"
 
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
@@ -44,8 +44,8 @@ TEST_F(Manual, EveryPageIsInTheContentsWithATitle)
     const QFileInfoList files = QDir(":/help").entryInfoList({"*.md"});
     EXPECT_EQ(files.size(), contents.count());
     for (const QFileInfo &file : files) {
-        EXPECT_TRUE(ui::manualPages().contains(file.completeBaseName())) << file.fileName().toStdString();
-        EXPECT_NE(ui::manualTitle(file.completeBaseName()), "") << file.fileName().toStdString();
+        EXPECT_TRUE(manualPages().contains(file.completeBaseName())) << file.fileName().toStdString();
+        EXPECT_NE(manualTitle(file.completeBaseName()), "") << file.fileName().toStdString();
     }
 }
 
@@ -53,10 +53,10 @@ TEST_F(Manual, EveryLinkLeadsToAPageAndAHeading)
 {
     const QRegularExpression link(R"(\]\((?:([\w-]+)\.md)?(#[\w-]+)?\))");
     QSet<QString> headings;
-    for (const QString &page : ui::manualPages()) {
-        for (const QRegularExpressionMatch &match : link.globalMatch(ui::manualText(page))) {
+    for (const QString &page : manualPages()) {
+        for (const QRegularExpressionMatch &match : link.globalMatch(manualText(page))) {
             const QString target = match.captured(1).isEmpty() ? page : match.captured(1);
-            EXPECT_TRUE(ui::manualPages().contains(target)) << (page + ": " + target).toStdString();
+            EXPECT_TRUE(manualPages().contains(target)) << (page + ": " + target).toStdString();
             if (!match.captured(2).isEmpty())
                 headings << target + ".md" + match.captured(2);
         }
@@ -91,7 +91,7 @@ TEST_F(Manual, PicturesAreShownAndScaledToTheWidth)
 {
     int pictures = 0;
     window.resize(700, 600);
-    for (const QString &page : ui::manualPages()) {
+    for (const QString &page : manualPages()) {
         window.showTopic(page);
         settle();
         const QString placeholder(QChar::ObjectReplacementCharacter);
@@ -119,7 +119,7 @@ TEST_F(Manual, TablesHaveRoomAroundTheirText)
 
 TEST_F(Manual, NoPageScrollsSideways)
 {
-    for (const QString &page : ui::manualPages()) {
+    for (const QString &page : manualPages()) {
         window.showTopic(page);
         settle();
         EXPECT_EQ(text.horizontalScrollBar()->maximum(), 0) << page.toStdString();
@@ -133,13 +133,13 @@ TEST_F(Manual, ATopicSelectsPageAndHeading)
     settle();
     EXPECT_EQ(text.textCursor().block().text(), "Host keys");
     EXPECT_EQ(text.cursorForPosition({20, 5}).block().text(), "Host keys");
-    EXPECT_EQ(contents.currentItem()->text(), ui::manualTitle("hosts"));
+    EXPECT_EQ(contents.currentItem()->text(), manualTitle("hosts"));
     window.showTopic("hosts.md#no-such-heading");
     EXPECT_EQ(text.verticalScrollBar()->value(), 0);
     window.showTopic("no-such-page.md#host-keys");
     EXPECT_EQ(text.page(), "index");
     text.backward();
-    EXPECT_EQ(contents.currentItem()->text(), ui::manualTitle("hosts"));
+    EXPECT_EQ(contents.currentItem()->text(), manualTitle("hosts"));
 }
 
 /// Selects a language that has no page at all.
@@ -154,14 +154,14 @@ public:
 
 TEST_F(Manual, APageWithoutATranslationIsShownLinkedAndSearchedInEnglish)
 {
-    const QString title = ui::manualTitle("hosts");
+    const QString title = manualTitle("hosts");
     UntranslatedManual language;
     QCoreApplication::installTranslator(&language);
     text.setSource(QUrl("hosts.md")); // as a link does
     EXPECT_TRUE(text.toPlainText().startsWith(title));
     window.showTopic("keyboard");
     window.findChild<QLineEdit *>()->setText("ssh-keygen");
-    EXPECT_FALSE(contents.item(static_cast<int>(ui::manualPages().indexOf("hosts")))->isHidden());
+    EXPECT_FALSE(contents.item(static_cast<int>(manualPages().indexOf("hosts")))->isHidden());
     EXPECT_EQ(text.textCursor().selectedText(), "ssh-keygen");
 }
 
@@ -170,7 +170,7 @@ TEST_F(Manual, GermanIsUsedPageByPage)
     QTranslator german;
     ASSERT_TRUE(german.load(":/i18n/howdah_de.qm"));
     QCoreApplication::installTranslator(&german);
-    for (const QString &page : ui::manualPages()) {
+    for (const QString &page : manualPages()) {
         QFile file(QStringLiteral(":/help/de/%1.md").arg(page));
         if (!file.exists())
             file.setFileName(QStringLiteral(":/help/%1.md").arg(page));
@@ -270,7 +270,7 @@ TEST_F(HelpKey, WorksInTheDialogsOfTheMenusAndTheManualStaysUsable)
         EXPECT_EQ(ui::helpTopicOf(dialog), QLatin1String(page) + ".md");
         ui::HelpWindow *help = pressF1(*dialog);
         ASSERT_NE(help, nullptr);
-        EXPECT_EQ(pageOf(help), ui::manualPages().contains(page) ? page : "index");
+        EXPECT_EQ(pageOf(help), manualPages().contains(page) ? page : "index");
         EXPECT_TRUE(takesInput(*help));
         help->close();
         dialog->close();

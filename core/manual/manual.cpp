@@ -1,10 +1,10 @@
-#include "ui/window/help/manual.h"
+#include "core/manual/manual.h"
 
 #include <QCoreApplication>
 #include <QFile>
 #include <QRegularExpression>
 
-namespace howdah::ui {
+namespace howdah {
 
 namespace {
 
@@ -49,4 +49,4 @@ QString manualTitle(const QString &page)
     return text.section(QLatin1String("\n# "), 1, 1).section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('`'));
 }
 
-} // namespace howdah::ui
+} // namespace howdah

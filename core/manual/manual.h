@@ -2,7 +2,7 @@
 
 #include <QStringList>
 
-namespace howdah::ui {
+namespace howdah {
 
 // The pages of the manual, resources/help/NAME.md. A translation is in the subfolder of its language; a page without one is shown in English.
 
@@ -13,4 +13,4 @@ namespace howdah::ui {
 /// The first heading.
 [[nodiscard]] QString manualTitle(const QString &page);
 
-} // namespace howdah::ui
+} // namespace howdah

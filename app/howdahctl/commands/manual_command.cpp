@@ -1,0 +1,50 @@
+#include "app/howdahctl/commands/manual_command.h"
+
+#include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/terminal/console.h"
+
+#include "core/manual/manual.h"
+#include "core/project/near_words.h"
+
+#include <memory>
+
+namespace howdah::ctl {
+
+namespace {
+
+int listManualPages()
+{
+    for (const QString &page : manualPages())
+        print(page.leftJustified(22) + manualTitle(page));
+    return Success;
+}
+
+/// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-hosts-are-lost".
+int printManualPage(const QString &link)
+{
+    const QString page = link.section(u'#', 0, 0).section(QLatin1String(".md"), 0, 0);
+    if (manualPages().contains(page)) {
+        for (const QString &line : manualText(page).trimmed().split(u'\n'))
+            print(line);
+        return Success;
+    }
+    const QString near = nearestWord(page, manualPages());
+    return report({ErrorKind::Usage,
+                   QStringLiteral("the manual has no page \"%1\"").arg(link),
+                   near.isEmpty() ? QStringLiteral("run howdahctl manual for a list of pages")
+                                  : QStringLiteral("did you mean \"%1\"?").arg(near),
+                   {}});
+}
+
+} // namespace
+
+void addManualCommand(CLI::App &app, Arguments &arguments, int &code)
+{
+    const auto page = std::make_shared<QString>();
+    CLI::App *command = app.add_subcommand("manual", "List the pages of the manual, or print one");
+    arguments.text(command, "page", *page, "Page to print, such as troubleshooting or recovery.md", pageKind);
+    command->footer("The pages are Markdown. To follow a link, pass its target as the page.");
+    command->callback([page, &code] { code = page->isEmpty() ? listManualPages() : printManualPage(*page); });
+}
+
+} // namespace howdah::ctl
