@@ -28766,6 +28766,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>If you quit, the remaining steps are skipped. During a restore or an upgrade the database may be down, so Howdah first finishes the steps that cannot be interrupted. The window stays open until then.</source>
         <translation>Wenn Sie beenden, werden die übrigen Schritte übersprungen. Während einer Wiederherstellung oder eines Upgrades kann die Datenbank gestoppt sein, daher schließt Howdah zuerst die Schritte ab, die nicht unterbrochen werden können. Bis dahin bleibt das Fenster geöffnet.</translation>
     </message>
+    <message>
+        <source>The rolling restart is about to start.</source>
+        <translation>Der rollierende Neustart beginnt gleich.</translation>
+    </message>
+    <message>
+        <source>Without it, the deployed settings that require a restart do not take effect.</source>
+        <translation>Ohne ihn werden die bereitgestellten Einstellungen, die einen Neustart erfordern, nicht wirksam.</translation>
+    </message>
+    <message>
+        <source>Leave without the restart</source>
+        <translation>Ohne Neustart verlassen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::Locator</name>
@@ -35179,6 +35191,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>The project of %1 has changed, so review and deploy it afterwards.</source>
         <translation>Das Projekt von %1 hat sich geändert. Überprüfen Sie es danach, und stellen Sie es bereit.</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
     </message>
 </context>
 <context>

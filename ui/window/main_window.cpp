@@ -53,7 +53,8 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
       notices_(new NoticeArea(workspace_->document)),
       files_(new ProjectFiles(*workspace_, recent, *notices_, this)),
       monitor_(new MonitorPage(*workspace_)),
-      leave_(new LeaveFlow(*workspace_, *files_, monitor_->actions().pauseKeeper(), this)),
+      restart_(new RestartFlow(*workspace_, this)),
+      leave_(new LeaveFlow(*workspace_, *files_, monitor_->actions().pauseKeeper(), *restart_, this)),
       flow_(new DeployFlow(*workspace_, this)),
       menu_(new MainMenu(*menuBar(), *workspace_, monitor_->actions(), this)),
       locator_(new Locator([this] { return targets(); })),
@@ -127,11 +128,11 @@ MainWindow::~MainWindow()
     workspace_->interaction->close();
     // The parts read from the workspace until their end, so that goes after them.
     delete takeCentralWidget();
-    delete restart_;
     delete kit_;
     delete sites_;
     delete flow_;
     delete leave_;
+    delete restart_;
     delete files_;
 }
 

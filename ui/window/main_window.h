@@ -108,9 +108,9 @@ private:
     NoticeArea *notices_;
     ProjectFiles *files_;
     MonitorPage *monitor_;
+    RestartFlow *restart_;
     LeaveFlow *leave_;
     DeployFlow *flow_;
-    RestartFlow *restart_ = nullptr;
     KitFlow *kit_ = nullptr;
     SiteFlow *sites_ = nullptr;
     BackupView *backups_ = nullptr;

@@ -64,7 +64,6 @@ void MainWindow::makeClusterPages()
     connect(users, &UsersPage::applyRequested, this, &MainWindow::applyChanges, Qt::QueuedConnection);
     connect(changes_, &ChangesBar::applyRequested, this, &MainWindow::applyChanges);
 
-    restart_ = new RestartFlow(*workspace_, this);
     connect(restart_, &RestartFlow::dialogRequested, &actions, &MonitorActions::restartAll);
     connect(restart_, &RestartFlow::refused, notices_, &NoticeArea::showError);
     connect(&workspace_->deployment, &Run::finished, this, [this] { announceNewLogins(*workspace_, *notices_); });

@@ -153,4 +153,12 @@ QStringList poolerUserRules(const Project &project)
     return rules;
 }
 
+bool isWithinClientNetworks(const Project &project, const IpNetwork &network)
+{
+    return std::ranges::any_of(project.postgres.clientNetworks, [&](const QString &text) {
+        const std::optional<IpNetwork> clients = parseIpNetwork(text);
+        return clients && includesNetwork(*clients, network);
+    });
+}
+
 } // namespace howdah

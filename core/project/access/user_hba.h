@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/project/network_address.h"
 #include "core/project/project.h"
 
 // The rules of users that have networks or use LDAP. They come before all other rules for clients and end with a reject rule, so no other
@@ -21,5 +22,7 @@ namespace howdah {
 [[nodiscard]] QStringList poolerUserRules(const Project &project);
 
 [[nodiscard]] bool hasOwnRules(const DatabaseUser &user);
+/// Whether this address or network of a user lies within one of postgres.client_networks.
+[[nodiscard]] bool isWithinClientNetworks(const Project &project, const IpNetwork &network);
 
 } // namespace howdah

@@ -133,14 +133,10 @@ void checkUserNetworks(const Project &project, const DatabaseUser &user, const Q
     for (qsizetype i = 0; i < user.networks.size(); ++i) {
         const QString field = path + QStringLiteral(".networks[%1]").arg(i);
         const std::optional<IpNetwork> network = parseNetworkOrAddress(user.networks[i]);
-        const auto admits = [&](const QString &text) {
-            const std::optional<IpNetwork> clients = parseIpNetwork(text);
-            return network && clients && includesNetwork(*clients, *network);
-        };
         if (!network || network->base() != network->address)
             findings.problem("user-network", field, Text::tr("invalid client address \"%1\"").arg(user.networks[i]),
                              Text::tr("Use an IP address, or a network without host bits, such as 10.1.0.0/16."));
-        else if (std::ranges::none_of(project.postgres.clientNetworks, admits))
+        else if (!isWithinClientNetworks(project, *network))
             findings.problem(
                 "user-network", field,
                 Text::tr("network %1 of user %2 is outside the client networks, so a firewall would reject it")

@@ -1,5 +1,6 @@
 #include "ui/pages/databases/user_dialog.h"
 
+#include "core/project/access/user_hba.h"
 #include "core/project/access/users.h"
 #include "core/project/network_address.h"
 #include "core/project/validation.h"
@@ -183,12 +184,7 @@ QStringList UserDialog::outsideNetworks() const
     QStringList outside;
     for (const QString &text : FieldBindings::wordsOf(networks_->text())) {
         const std::optional<IpNetwork> network = parseNetworkOrAddress(text);
-        const auto admits = [&](const QString &client) {
-            const std::optional<IpNetwork> clients = parseIpNetwork(client);
-            return network && clients && includesNetwork(*clients, *network);
-        };
-        if (network && network->base() == network->address
-            && std::ranges::none_of(project_.postgres.clientNetworks, admits))
+        if (network && network->base() == network->address && !isWithinClientNetworks(project_, *network))
             outside << QStringLiteral("%1/%2").arg(network->address.toString()).arg(network->prefix);
     }
     return outside;

@@ -4,6 +4,7 @@
 #include "ui/document/workspace.h"
 #include "ui/monitor/operations/pause_keeper.h"
 #include "ui/widgets/forms/open_editor.h"
+#include "ui/window/flows/restart_flow.h"
 #include "ui/window/project_files.h"
 
 #include <QMessageBox>
@@ -13,8 +14,9 @@
 
 namespace howdah::ui {
 
-LeaveFlow::LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pause, QWidget *window)
-    : QObject(window), workspace_(workspace), files_(files), pause_(pause), window_(window)
+LeaveFlow::LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pause, RestartFlow &restart,
+                     QWidget *window)
+    : QObject(window), workspace_(workspace), files_(files), pause_(pause), restart_(restart), window_(window)
 {
     // Queued: a run that has ended may still edit and save the project.
     connect(&workspace.deployment, &Run::finished, this, &LeaveFlow::closeWhenIdle, Qt::QueuedConnection);
@@ -23,7 +25,8 @@ LeaveFlow::LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pau
 
 void LeaveFlow::leaveProject(const std::function<void()> &then)
 {
-    if (!askAboutWork() && !askAboutPause([this, then] { leaveProject(then); }))
+    const auto again = [this, then] { leaveProject(then); };
+    if (!askAboutWork() && !askAboutRestart(again) && !askAboutPause(again))
         files_.leave([this, then] { endChecks(then); });
 }
 
@@ -32,7 +35,8 @@ bool LeaveFlow::mayClose()
     // For this one time: if the window stays after all, what is changed then is asked about anew.
     const bool agreed = std::exchange(released_, false);
     takeTyped(*window_);
-    if (askAboutWork() || askAboutPause([this] { window_->close(); }))
+    const auto again = [this] { window_->close(); };
+    if (askAboutWork() || askAboutRestart(again) || askAboutPause(again))
         return false;
     if (agreed || !workspace_.document.isModified())
         return true;
@@ -70,6 +74,19 @@ void LeaveFlow::closeWhenIdle()
     if (!workspace_.deployment.isRunning() && workspace_.operations.titles().isEmpty()
         && std::exchange(isClosing_, false))
         window_->close();
+}
+
+bool LeaveFlow::askAboutRestart(const std::function<void()> &then)
+{
+    if (!restart_.isWaiting())
+        return false;
+    ask(tr("The rolling restart is about to start."),
+        tr("Without it, the deployed settings that require a restart do not take effect."), tr("Keep running"),
+        tr("Leave without the restart"), false, [this, then] {
+            restart_.cancel();
+            then();
+        });
+    return true;
 }
 
 bool LeaveFlow::askAboutPause(const std::function<void()> &then)

@@ -10,6 +10,7 @@ namespace howdah::ui {
 
 class PauseKeeper;
 class ProjectFiles;
+class RestartFlow;
 class Workspace;
 
 /// What stands between a window and the end of its project: work that is under way, and changes that are not saved. Staying is the default
@@ -18,7 +19,7 @@ class LeaveFlow final : public QObject {
     Q_OBJECT
 
 public:
-    LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pause, QWidget *window);
+    LeaveFlow(Workspace &workspace, ProjectFiles &files, PauseKeeper &pause, RestartFlow &restart, QWidget *window);
 
     /// `then` follows when no work is under way any more and the user has nothing left to save; or never.
     void leaveProject(const std::function<void()> &then);
@@ -31,6 +32,8 @@ private:
     void closeWhenIdle();
     /// Of a pause of failover whose end was promised: without this window nobody keeps that. `then` follows once it is answered.
     bool askAboutPause(const std::function<void()> &then);
+    /// Of a rolling restart that is about to follow a deployment.
+    bool askAboutRestart(const std::function<void()> &then);
     /// Ends a check and a comparison, which change nothing on the hosts; `then` follows.
     void endChecks(const std::function<void()> &then);
     QMessageBox *ask(const QString &what, const QString &meaning, const QString &stay, const QString &leave,
@@ -39,6 +42,7 @@ private:
     Workspace &workspace_;
     ProjectFiles &files_;
     PauseKeeper &pause_;
+    RestartFlow &restart_;
     QWidget *window_;
     bool isClosing_ = false; ///< when the runs have stopped
     bool released_ = false;  ///< nothing is to be saved

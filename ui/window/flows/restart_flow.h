@@ -15,6 +15,9 @@ public:
 
     /// The user has agreed to the restart together with the deployment that is running. It starts only if that is verified.
     void restartAfterDeployment() { isAgreed_ = true; }
+    /// The deployment has ended, and the agreed restart has not started yet.
+    [[nodiscard]] bool isWaiting() const { return patience_.isActive(); }
+    void cancel() { patience_.stop(); }
 
 Q_SIGNALS:
     void dialogRequested(); ///< by the button in the deployment's result

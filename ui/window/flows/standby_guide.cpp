@@ -25,13 +25,22 @@ QString newStandbyOf(const QString &primaryId)
 } // namespace
 
 StandbyGuide::StandbyGuide(Workspace &workspace, QWidget *parent)
-    : QWidget(parent), workspace_(workspace), card_(new InlineQuestion(Tone::Accent)), button_(card_->addButton({}))
+    : QWidget(parent),
+      workspace_(workspace),
+      card_(new InlineQuestion(Tone::Accent)),
+      button_(card_->addButton({})),
+      dismiss_(card_->addButton(tr("Dismiss")))
 {
     card_->setButtonsInRow();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card_);
     connect(button_, &QPushButton::clicked, this, &StandbyGuide::followButton);
+    dismiss_->setObjectName(QStringLiteral("dismiss"));
+    connect(dismiss_, &QPushButton::clicked, this, [this] {
+        QSettings().remove(newStandbyKey(workspace_.document.project().id));
+        refresh();
+    });
     connect(&workspace, &Workspace::wasReset, this, &StandbyGuide::begin);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &StandbyGuide::refresh);
     followStatus(workspace, this, [this] {
@@ -81,6 +90,7 @@ void StandbyGuide::refresh()
     if (site.peerRole != SiteRole::Unknown) // it may have been deployed from elsewhere
         QSettings().remove(newStandbyKey(project.id));
     const QFileInfo standby(newStandbyOf(project.id));
+    dismiss_->setVisible(standby.isFile());
     if (standby.isFile())
         say(Tone::Accent, tr("The standby site in %1 is not deployed yet").arg(standby.fileName()), {}, tr("Continue"));
     else if (workspace_.deployment.isRunning() || project.peerSite.cluster.isEmpty())

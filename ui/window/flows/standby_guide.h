@@ -52,6 +52,7 @@ private:
     Workspace &workspace_;
     InlineQuestion *card_;
     QPushButton *button_;
+    QPushButton *dismiss_;
     bool isNewStandby_ = false;
     QPointer<Run> update_;
     std::optional<Reviewed> reviewed_; ///< while the deployment waits for the update and a new comparison

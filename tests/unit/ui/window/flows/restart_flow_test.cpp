@@ -57,6 +57,17 @@ TEST_F(RestartFlows, ItStartsOnceWhenEveryPendingRestartIsSeen)
     EXPECT_EQ(restarts(), 1U);
 }
 
+TEST_F(RestartFlows, AWaitingRestartCanBeCanceled)
+{
+    flow_.restartAfterDeployment();
+    endDeployment();
+    EXPECT_TRUE(flow_.isWaiting());
+    flow_.cancel();
+    seePending({"pg1", "pg2", "pg3"});
+    EXPECT_FALSE(flow_.isWaiting());
+    EXPECT_EQ(restarts(), 0U);
+}
+
 TEST_F(RestartFlows, WithoutAgreementItIsOnlyOffered)
 {
     endDeployment();

@@ -120,6 +120,16 @@ TEST_F(SiteFlowTest, ThePrimaryLeadsBackToAnUnfinishedStandby)
     EXPECT_TRUE(west_->findChild<ui::StandbyGuide *>()->isVisible());
 }
 
+TEST_F(SiteFlowTest, AnAbandonedStandbyCanBeDismissed)
+{
+    ASSERT_NO_FATAL_FAILURE(addStandby());
+    const auto *guide = east_->findChild<ui::StandbyGuide *>();
+    EXPECT_FALSE(guide->isHidden());
+    guide->findChild<QPushButton *>("dismiss")->click();
+    EXPECT_TRUE(guide->isHidden());
+    EXPECT_TRUE(QFile::exists(west_->workspace().document.path()));
+}
+
 TEST_F(SiteFlowTest, AnUpdateReusesThePassphrase)
 {
     ASSERT_NO_FATAL_FAILURE(addStandby());
