@@ -13,7 +13,7 @@ endforeach()
 
 # libFuzzer has to see where an input leads. Counters cost the tests next to nothing; what "fuzz" traces besides, the values of comparisons, would.
 if(HOWDAH_SANITIZE STREQUAL "address")
-    foreach(folder IN ITEMS base project import secrets tls kit remote facts record adopt cluster run)
+    foreach(folder IN ITEMS base project import secrets tls kit remote facts record adopt cluster run workflow)
         target_compile_options(howdah_${folder} PRIVATE -fsanitize-coverage=inline-8bit-counters,pc-table)
     endforeach()
 endif()
