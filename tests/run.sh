@@ -1,22 +1,8 @@
 #!/usr/bin/env bash
-# Tests Howdah, from a bare Debian 12 or 13 to one summary: installs what is missing, builds, and runs the unit, UI and loopback tests.
-# What takes longer has its name; options add up.
+# Installs what is missing, builds Howdah, and runs its tests, on Debian 12 or 13. The section "Test" of CONTRIBUTING.md describes the options.
 #
-#   tests/run.sh                unit, UI and loopback tests (also: --fast)
-#   tests/run.sh --lint         format, shellcheck and the alert rules; GCC, clang-tidy and pyflakes on new and changed code
-#   tests/run.sh --smoke        one cluster on lab hosts: deploy from the desktop app, switchover, power cut, backup, point-in-time recovery
-#   tests/run.sh --scenario NAME  one test of tests/lab/manifest, or all NAME-*; can be repeated. An unknown name prints the list
-#   tests/run.sh --sanitizers   the same under AddressSanitizer, and what has threads under ThreadSanitizer; lint; each fuzzer for 15 s
-#   tests/run.sh --lab          scenarios on real hosts
-#   tests/run.sh --long         further ones: growth, firewalls, cold start, an etcd elsewhere, rarer operations, other systems, updates, take-overs
-#   tests/run.sh --faults       fault injection on real hosts, some hours; ends with the tables of all cases
-#   tests/run.sh --package      makes the packages, and installs them on fresh hosts of the lab
-#   tests/run.sh --all          all of these
-#   tests/run.sh --no-lab       the unit, UI and loopback tests, and --sanitizers
-#
-#   --resume                    skips the tests that have passed; without it, the results of the selected tests are discarded
-#   --budget MINUTES            starts no lab test that is expected to end later than that
-#   --shard I/N                 one of N parts of tests/lab/manifest, or of the selected tiers, with about the same expected time
+#   tests/run.sh [--fast] [--lint] [--smoke] [--sanitizers] [--lab] [--long] [--faults] [--package] [--no-lab] [--all]
+#                [--scenario NAME]... [--resume] [--budget MINUTES] [--shard I/N]
 #
 # Exit codes: 0 all tests have passed, 1 a failure, 2 usage error, 3 some tests have not run.
 set -euo pipefail
