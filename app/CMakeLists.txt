@@ -16,7 +16,8 @@ function(howdah_install_program program other)
     install(FILES "${page}.gz" DESTINATION "${CMAKE_INSTALL_MANDIR}/man1" COMPONENT ${program})
     # Each package has its own copy of the manual, because either can be installed without the other.
     install(DIRECTORY "${CMAKE_SOURCE_DIR}/resources/help/" DESTINATION "${CMAKE_INSTALL_DATADIR}/${program}/manual" COMPONENT ${program})
-    install(DIRECTORY "${CMAKE_SOURCE_DIR}/resources/pictures" DESTINATION "${CMAKE_INSTALL_DATADIR}/${program}" COMPONENT ${program})
+    install(DIRECTORY "${CMAKE_SOURCE_DIR}/resources/pictures" DESTINATION "${CMAKE_INSTALL_DATADIR}/${program}" COMPONENT ${program}
+        FILES_MATCHING PATTERN "*.png")
     install(FILES "${shells}/howdah.bash" DESTINATION "${CMAKE_INSTALL_DATADIR}/bash-completion/completions" RENAME ${program} COMPONENT ${program})
     install(FILES "${shells}/howdah.fish" DESTINATION "${CMAKE_INSTALL_DATADIR}/fish/vendor_completions.d" RENAME ${program}.fish COMPONENT ${program})
     install(FILES "${shells}/howdah.zsh" DESTINATION "${HOWDAH_ZSH_FUNCTIONS}" RENAME _${program} COMPONENT ${program})
