@@ -8525,6 +8525,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>If one points to the source, change it in the copy with ALTER SERVER.</source>
         <translation>Wenn einer auf die Quelle zeigt, ändern Sie ihn in der Kopie mit ALTER SERVER.</translation>
     </message>
+    <message>
+        <source>in the database %1, functions of other roles run as a superuser while the rows are loaded: %2</source>
+        <translation>in der Datenbank %1 laufen Funktionen anderer Rollen beim Laden der Zeilen als Superuser: %2</translation>
+    </message>
+    <message>
+        <source>Read their source first, unless you trust their owners.</source>
+        <translation>Lesen Sie zuerst ihren Quelltext, sofern Sie ihren Eigentümern nicht vertrauen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::MigrationStatus</name>
@@ -21831,6 +21839,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>To create %1 again, run:</source>
         <translation>Um %1 neu anzulegen, führen Sie aus:</translation>
+    </message>
+    <message>
+        <source>The load runs as a superuser, including any functions in check constraints and generated columns.</source>
+        <translation>Das Laden läuft als Superuser, einschließlich der Funktionen in Check-Constraints und generierten Spalten.</translation>
     </message>
 </context>
 <context>

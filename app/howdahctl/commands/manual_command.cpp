@@ -19,7 +19,7 @@ int listManualPages()
     return Success;
 }
 
-/// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-hosts-are-lost".
+/// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-data-is-lost".
 int printManualPage(const QString &link)
 {
     const QString page = link.section(u'#', 0, 0).section(QLatin1String(".md"), 0, 0);

@@ -124,6 +124,10 @@ constexpr MigrationFindingText migrationFindingTexts[] = {
          "howdah::MigrationFinding",
          "in the database %1, tables are partitioned by the hash of an enum, which differs in each database: %2"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "On the source, partition them by list or by another key.")},
+    {"invoked", false,
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
+                       "in the database %1, functions of other roles run as a superuser while the rows are loaded: %2"),
+     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Read their source first, unless you trust their owners.")},
     {"foreign-server", false,
      QT_TRANSLATE_NOOP(
          "howdah::MigrationFinding",

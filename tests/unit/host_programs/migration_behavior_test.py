@@ -293,3 +293,12 @@ def test_the_check_names_enum_hashes_foreign_servers_and_settings_of_all_roles(s
         CREATE SERVER self FOREIGN DATA WRAPPER postgres_fdw; ALTER ROLE ALL SET work_mem = '7MB'; ALTER ROLE ALL SET timezone = 'UTC'""", "shop")
     found = shop.findings("check", False)
     assert [found[kind] for kind in ("enum-hash", "foreign-server", "attribute")] == [["public.moods"], ["self"], ["ALTER ROLE ALL SET work_mem=7MB"]]
+
+
+def test_the_check_names_functions_that_the_load_runs_as_a_superuser(shop):
+    function = "CREATE FUNCTION %s(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 1; END';"
+    shop.source.sql(function % "trusted" + "SET ROLE app;" + "".join(function % name for name in ("checked", "computed", "indexed", "typed")) + """
+        CREATE DOMAIN amount AS int CHECK (typed(VALUE) > 0);
+        CREATE TABLE calls (a amount CHECK (checked(a) = trusted(a)), b int GENERATED ALWAYS AS (computed(1)) STORED);
+        CREATE INDEX ON calls (indexed(b))""", "shop")
+    assert shop.findings("check", False)["invoked"] == ["public.checked", "public.computed", "public.typed"]

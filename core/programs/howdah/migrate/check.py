@@ -21,6 +21,7 @@ from howdah.migrate.roles import OF_SERVER, Memberships, is_copied, roles_reachi
 from howdah.migrate.servers import SOURCE, TARGET
 from howdah.migrate.writers import obstacles
 from howdah.server.connection import Database, Row, Server
+from howdah.server.loading import INVOKED_SQL
 from howdah.server.member import MEMBER
 
 FINDINGS: List[Row] = []
@@ -142,6 +143,7 @@ def check_database(name: str, like: Row) -> int:
         UNION ALL SELECT 'options of a user mapping for ' || srvname FROM pg_user_mappings
             WHERE umoptions IS NULL AND current_setting('is_superuser') = 'off'""".format(REQUEST["prefix"], like["oid"]), name))
     note("foreign-server", name, SOURCE.column("SELECT srvname FROM pg_foreign_server ORDER BY 1", name))
+    note("invoked", name, SOURCE.column(INVOKED_SQL, name))
     note("server-values", name, [row["shown"] for row in SOURCE.rows(SERVER_VALUES_SQL, name)[:200]
                                  if SOURCE.attempt(PLANNING_SQL + row["query"], name).stdout.strip() == "t"])
     if REQUEST["online"]:
