@@ -99,3 +99,13 @@ def test_it_refuses_without_a_drop_and_at_a_gap(cluster):
 @pytest.mark.parametrize("lsn, length, end", [(24, 100, 124), (8092, 100, 8192), (8092, 101, 8217), ((1 << 20) - 8, 8200, (1 << 20) + 8192 + 64)])
 def test_a_record_ends_after_its_page_headers(lsn, length, end):
     assert end_of_record(lsn, length, 1 << 20) == end
+
+
+def test_data_that_requires_the_community_edition_stops_the_restore(cluster):
+    cluster.sql(TABLE.format("orders", 10))
+    cluster.imitate_compressed_timescaledb()
+    back_up(cluster)
+    cluster.sql("DROP TABLE orders")
+    cluster.sql("DROP TABLE compressed")
+    result = search(cluster, "orders")
+    assert result.error == "restore-database" and "timescaledb-tsl-0.0.1" in result.detail

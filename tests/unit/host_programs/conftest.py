@@ -4,6 +4,7 @@ import glob
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -35,6 +36,15 @@ def await_true(condition, seconds=60):
     while not condition():
         assert time.monotonic() < deadline
         time.sleep(0.05)
+
+
+def host_script(path, included=None):
+    """With the files that it includes, each once, as hostScript() loads it."""
+    included = set() if included is None else included
+    if path in included:
+        return ""
+    included.add(path)
+    return re.sub(r"(?m)^\. core/(\S+)$", lambda line: host_script(line[1], included), (CORE / path).read_text())
 
 
 def install_wal_command(root):
@@ -89,6 +99,10 @@ class Member:
         order = dict(copy=f"{self.data}{suffix}", bin=BIN, port=5432, live_socket=str(self.home), patroni_config=f"{self.home}/patroni.yml") | order
         return Result(subprocess.run([sys.executable, "-B", "-m", "howdah", program, json.dumps(order)], input=stdin, capture_output=True, text=True, cwd="/",
                                      timeout=240, env=dict(ENVIRONMENT, PYTHONPATH=str(self.home.parent), PGBACKREST_CONFIG=f"{self.home}/pgbackrest.conf")))
+
+    def imitate_compressed_timescaledb(self):
+        """The catalog rows by which the programs recognize data that requires the Community Edition."""
+        self.sql("CREATE TABLE compressed (_ts_meta_count int); INSERT INTO pg_extension VALUES (99999, 'timescaledb', 10, 2200, false, '0.0.1')")
 
     def back_up(self):
         self.stop()

@@ -125,3 +125,23 @@ def test_a_copy_that_ends_before_the_fork_proves_nothing(pair):
     pair.old.sql(INSERT, "app")
     pair.old.stop("immediate")
     assert [report.unknown for report in pair.reports()] == ["incomplete"]
+
+
+def test_a_synchronous_subscription_loses_no_row_in_a_failover(pair, start_member):
+    publisher = start_member()
+    publisher.sql("CREATE TABLE other (n int); CREATE PUBLICATION feed FOR TABLE other")
+    pair.old.sql("ALTER SYSTEM SET synchronous_standby_names = '*'; SELECT pg_reload_conf()")
+    pair.old.await_value("SELECT sync_state FROM pg_stat_replication", "sync")
+    pair.old.sql(f"CREATE SUBSCRIPTION feed CONNECTION 'host={publisher.home} dbname=postgres' PUBLICATION feed "
+                 "WITH (synchronous_commit = on, copy_data = false)", "app")
+    publisher.sql("INSERT INTO other VALUES (0)")
+    await_true(lambda: pair.new.sql("SELECT count(*) FROM other", "app") == "1")
+    pair.new.stop()
+    publisher.sql("".join(f"INSERT INTO other VALUES ({n});" for n in range(1, 101)))
+    pair.old.await_value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'SyncRep' AND datname = 'app'", "1")
+    pair.old.stop("immediate")
+
+    pair.new.start()
+    assert pair.new.sql("SELECT count(*) FROM other", "app") == "1"
+    pair.new.sql("SELECT pg_promote()")
+    await_true(lambda: pair.new.sql("SELECT count(*), sum(n) FROM other", "app") == "101|5050")

@@ -131,3 +131,8 @@ def test_a_replica_gets_no_user_file_and_keeps_its_rows(start_member):
     replica.await_value("SELECT count(*) FROM pg_extension WHERE extname = 'amcheck'", "1")
     assert replica.sql(CHECKSUM + "; SELECT lo_get(4711)") == leader.sql(CHECKSUM + "; SELECT lo_get(4711)")
     replica.call("pg_amcheck", "--heapallindexed", "postgres")
+
+
+def test_data_that_requires_the_community_edition_blocks_the_upgrade(member):
+    member.imitate_compressed_timescaledb()
+    assert codes(check(member))["timescaledb"] == "0.0.1 Community Edition"

@@ -211,6 +211,20 @@ TEST_F(PromisedOutput, OfDeploy)
     expectPromised("deploy.txt", {result}, {"error"});
 }
 
+TEST_F(PromisedOutput, OfConnectHasNoPasswordForPsql)
+{
+    project("shop", 1, "postgres: {databases: [{name: app, owner: app}]}\n");
+    storeSecrets(R"({"database-owner/app": "fake-owner-password"})");
+    const auto connect = [&](const char *form) {
+        return run({"connect", "--database", "app", "--for", form, "--with-password"});
+    };
+    EXPECT_TRUE(connect("uri").out.contains("fake-owner-password"));
+    const Ended refused = connect("psql");
+    EXPECT_EQ(refused.code, 2);
+    EXPECT_EQ(refused.out, "");
+    EXPECT_EQ(refused.said.find("fake-owner-password"), std::string::npos);
+}
+
 TEST_F(PromisedOutput, OfADryRun)
 {
     answer("127.0.0.1", recorded("hosts/debian13-leader"));
@@ -256,6 +270,19 @@ TEST_F(PromisedOutput, OfRecover)
     project("cold", 1);
     expectPromised("recover-command.txt", {ask(6, {"recover"}), ask(0, {"recover", "--yes"})},
                    {"picture", "outcome.status", "error"});
+}
+
+TEST_F(PromisedOutput, OfRecoverWithOutdatedSecretsOrNone)
+{
+    answer("later", recorded("hosts/debian13-leader"));
+    project("cold", 1);
+    for (const char *secrets : {"{}", R"({"postgres/superuser": "outdated", "patroni/rest": "outdated"})"}) {
+        answer("127.0.0.1", recorded("recovery/debian13-leader-power-cut"));
+        storeSecrets(secrets);
+        EXPECT_EQ(run({"recover", "--yes"}).code, 0) << secrets;
+        EXPECT_EQ(content("facts-127.0.0.1"), content("facts-later")) << "etcd was not started";
+        EXPECT_EQ(content("secrets"), secrets);
+    }
 }
 
 TEST_F(PromisedOutput, OfTheAnswersToOperations)

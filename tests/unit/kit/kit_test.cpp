@@ -125,6 +125,16 @@ TEST_F(RecoveryKit, NamesWhatItDoesNotInclude)
         EXPECT_THAT(missing, HasSubstr(each));
 }
 
+TEST_F(RecoveryKit, LacksTheSshLoginKey)
+{
+    project_.ssh.key = project_.hosts.front().ssh.key = home_.filePath("id_ed25519");
+    write(project_.ssh.key, "first login key");
+    const Secret before = formatKit(collectKit(project_, secrets_, {}).value());
+    write(project_.ssh.key, "second login key");
+    EXPECT_TRUE(formatKit(collectKit(project_, secrets_, {}).value()) == before);
+    EXPECT_EQ(kit().files.keys(), QStringList{"repo1-ca.pem"});
+}
+
 TEST_F(RecoveryKit, IsNotSavedIfItWouldBeUselessOrReplaceAFile)
 {
     EXPECT_THAT(errorOf(saveKit(kit(), path_, secret("short"))), HasSubstr("too short"));

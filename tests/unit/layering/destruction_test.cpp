@@ -298,4 +298,17 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/flows/deploy_flow.cpp")});
 }
 
+// Nothing that reads a project or the output of a host can set the command, or run another one.
+TEST(SecretsCommand, IsSetOnlyByItsOptionAndItsDialog)
+{
+    const QString manager = QStringLiteral("core/secrets/secret_manager");
+    expectOnlyIn(QStringLiteral(R"(\bsetSecretsCommand\b)"),
+                 {manager + ".h", manager + ".cpp", QStringLiteral("app/howdahctl/commands/company_commands.cpp"),
+                  QStringLiteral("ui/window/secret_manager_dialog.cpp")});
+    expectOnlyIn(QStringLiteral(R"(\bsecretsCommandFile\b)"), {manager + ".h", manager + ".cpp"});
+    expectOnlyIn(QStringLiteral(R"(\bCommandSecretStore\b)"),
+                 {manager + ".cpp", QStringLiteral("core/secrets/command_secret_store.h"),
+                  QStringLiteral("core/secrets/command_secret_store.cpp")});
+}
+
 } // namespace howdah::test::destruction_test

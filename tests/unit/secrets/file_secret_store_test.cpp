@@ -11,6 +11,22 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <string_view>
+
+/// Replaces the C library's function, which Qt calls. Files in a folder "fat" have mode 0777, as on FAT or a Windows drive.
+extern "C" [[gnu::visibility("default")]] int statx(int folder, const char *path, int flags, unsigned mask,
+                                                    struct statx *status) noexcept
+{
+    const long result = syscall(SYS_statx, folder, path, flags, mask, status);
+    if (result == 0 && std::string_view(path).find("/fat/") != std::string_view::npos)
+        status->stx_mode |= ACCESSPERMS;
+    return static_cast<int>(result);
+}
+
 namespace howdah::test::file_secret_store_test {
 
 using testing::HasSubstr;
@@ -93,6 +109,21 @@ TEST_F(FileSecretStoreTest, aFileThatOthersReadIsRefused)
         EXPECT_EQ(loaded.error().kind, ErrorKind::Io);
         EXPECT_THAT(loaded.error().hint.toStdString(), HasSubstr("chmod 600 " + path_.toStdString()));
     }
+}
+
+TEST_F(FileSecretStoreTest, aFilesystemWithoutPermissionsIsRefused)
+{
+    ASSERT_TRUE(QDir(folder_.path()).mkdir("fat"));
+    const QString path = folder_.filePath("fat/prod.secrets");
+    const Result<> stored = FileSecretStore(path).store({}, secrets_);
+    ASSERT_FALSE(stored);
+    EXPECT_TRUE(QDir(folder_.filePath("fat")).isEmpty());
+
+    write("{}", QFile::ReadOwner | QFile::ReadOther);
+    ASSERT_TRUE(QFile::rename(path_, path));
+    const Result<Secrets> loaded = FileSecretStore(path).load({});
+    ASSERT_FALSE(loaded);
+    EXPECT_EQ(loaded.error().what, stored.error().what) << "chmod would not help";
 }
 
 TEST_F(FileSecretStoreTest, aBrokenFileIsNamedWithItsLineAndWithoutItsContent)

@@ -75,6 +75,22 @@ TEST(ClusterCertificates, a_pooler_gets_its_own_key_once_the_ca_key_is_at_hand)
     EXPECT_EQ(completeCertificates(project, secrets, today).value_or(true), false);
 }
 
+TEST(ClusterCertificates, another_cluster_does_not_trust_a_poolers_certificates)
+{
+    Project project = sample();
+    project.pooler.enabled = true;
+    Secrets own;
+    Secrets other;
+    ASSERT_TRUE(completeCertificates(project, own, today));
+    ASSERT_TRUE(completeCertificates(project, other, today));
+    const auto certificates = certificatesIn(identityOf(own, poolerHolder("lb1")).certificate);
+    ASSERT_EQ(certificates.size(), 2);
+    for (const QByteArray &certificate : certificates) {
+        EXPECT_TRUE(isIssuedBy(certificate, text(own, "tls/ca")));
+        EXPECT_FALSE(isIssuedBy(certificate, text(other, "tls/ca")));
+    }
+}
+
 // The DBA named a CA of their own, the plan was refused, and they took it back: the hosts still trust the first one, by its key.
 TEST(ClusterCertificates, a_ca_that_was_tried_out_costs_no_key)
 {

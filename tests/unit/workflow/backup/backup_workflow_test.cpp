@@ -151,6 +151,14 @@ TEST_F(Backup, NeedsARepository)
     EXPECT_EQ(errorKindOf(backUp()), ErrorKind::Usage);
 }
 
+TEST_F(Backup, IsRefusedIfTheLeaderIsNotInTheProject)
+{
+    Snapshot snapshot{project, {}, factsOf({}), {}, {}};
+    snapshot.project.hosts.erase(snapshot.project.hosts.begin());
+    snapshot.facts.remove("pg1");
+    EXPECT_EQ(BackupWorkflow("full").plan(snapshot).blocked.at(0).code, "member-not-in-project");
+}
+
 TEST_F(Backup, NeedsALeader)
 {
     show({{.leader = {}}});

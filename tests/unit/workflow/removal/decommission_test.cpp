@@ -72,6 +72,19 @@ TEST_F(Decommission, refuses_a_project_that_lacks_a_host_or_a_repository_of_the_
     EXPECT_THAT(plan.blocked.front().what.toStdString(), HasSubstr("lacks lb1, S3 bucket"));
 }
 
+TEST_F(Decommission, is_refused_during_a_migration)
+{
+    cluster_.facts["pg1"].operations.migration = QJsonObject{{"record", QJsonObject{{"phase", "ready"}}}};
+    EXPECT_EQ(prepared().plan.blocked.at(0).code, "migration-blocked");
+}
+
+TEST_F(Decommission, is_refused_with_a_wal_backlog_unless_archiving_is_skipped)
+{
+    cluster_.facts["pg3"].control.first().walBacklogs = QStringList{"/data1/backlog-7"};
+    EXPECT_EQ(prepared().plan.blocked.at(0).code, "archiving-failed");
+    EXPECT_TRUE(prepared(true).plan.blocked.empty());
+}
+
 TEST_F(Decommission, leaves_out_a_lost_host_once_patroni_no_longer_lists_it)
 {
     recordAs(cluster_, "alice");

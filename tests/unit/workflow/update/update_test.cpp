@@ -10,6 +10,7 @@
 
 #include <gmock/gmock.h>
 
+#include <QFile>
 #include <QRegularExpression>
 #include <QTemporaryDir>
 
@@ -60,13 +61,21 @@ protected:
     Simulation simulation_ = converged(plainProject());
 };
 
-TEST(ExtensionUpdate, a_failure_names_the_database_the_extension_and_the_cause)
+/// With the psql in `programs`.
+ScriptRun runExtensionUpdate(const QString &programs)
 {
     const Project project = plainProject();
     const ClusterFacts facts = bareFacts(project);
     const PlanInputs inputs;
     PlanBuilder builder;
     const PlanContext context = learnContext(project, facts, inputs, builder).value();
+    QStringList argv = updateExtensions(context, project.hosts.front()).argv();
+    argv.replaceInStrings(context.platformOf(project.hosts.front()).binDir, programs);
+    return runHere(Command::program(argv), {});
+}
+
+TEST(ExtensionUpdate, a_failure_names_the_database_the_extension_and_the_cause)
+{
     const QTemporaryDir programs;
     writeProgram(programs.path(), "psql", R"sh(case $* in
 *pg_is_in_recovery*) echo f ;;
@@ -75,12 +84,36 @@ TEST(ExtensionUpdate, a_failure_names_the_database_the_extension_and_the_cause)
 *) printf 'ERROR:  cannot drop\nDETAIL:  view mine depends on it\nHINT:  Use CASCADE\n' >&2; exit 1 ;;
 esac
 )sh");
-    QStringList argv = updateExtensions(context, project.hosts.front()).argv();
-    argv.replaceInStrings(context.platformOf(project.hosts.front()).binDir, programs.path());
-    const ScriptRun run = runHere(Command::program(argv), {});
+    const ScriptRun run = runExtensionUpdate(programs.path());
     EXPECT_EQ(run.status, 1);
     EXPECT_EQ(run.err, "ERROR: could not update extension pg_stat_statements in database shop: cannot drop;view mine "
                        "depends on it\n");
+}
+
+TEST(ExtensionUpdate, stops_without_the_community_edition_that_the_data_requires)
+{
+    const QTemporaryDir programs;
+    writeProgram(programs.path(), "psql", R"sh(case $* in
+*pg_is_in_recovery*) echo f ;;
+*pg_database*) echo shop ;;
+*pg_available_extensions*) echo 't|timescaledb|2.18.0|2.19.3' ;;
+*timescaledb-tsl-*) echo timescaledb-tsl-2.18.0 ;;
+*PKGLIBDIR*) dirname "$0" ;;
+*'ALTER EXTENSION'*) touch "${0%/*}/updated" ;;
+esac
+)sh");
+    EXPECT_EQ(runExtensionUpdate(programs.path()).status, 1);
+    EXPECT_FALSE(QFile::exists(programs.filePath("updated")));
+    writeProgram(programs.path(), "timescaledb-tsl-2.19.3.so", {});
+    EXPECT_EQ(runExtensionUpdate(programs.path()).status, 0);
+    EXPECT_TRUE(QFile::exists(programs.filePath("updated")));
+}
+
+TEST_F(Update, is_refused_on_another_tools_cluster)
+{
+    offers("postgresql-17", "17.10-1");
+    simulation_.project.patroni.foreign.unit = "patroni.service";
+    EXPECT_EQ(plan().blocked.at(0).code, "cluster-unmanaged");
 }
 
 TEST_F(Update, a_new_haproxy_reloads_only_the_instance_of_this_cluster)

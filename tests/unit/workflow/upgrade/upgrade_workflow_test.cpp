@@ -161,6 +161,18 @@ TEST_F(Upgrade, RefusesWhatCannotWork)
     EXPECT_THAT(refusal(), HasSubstr("vendor's PostgreSQL"));
 }
 
+TEST_F(Upgrade, IsRefusedDuringAMigration)
+{
+    facts["pg1"].operations.migration = QJsonObject{{"record", QJsonObject{{"phase", "ready"}}}};
+    EXPECT_EQ(prepared().plan.blocked.at(0).code, "migration-blocked");
+}
+
+TEST_F(Upgrade, IsRefusedWithAWalBacklog)
+{
+    facts["pg3"].control.first().walBacklogs = QStringList{"/data1/backlog-7"};
+    EXPECT_EQ(prepared().plan.blocked.at(0).code, "archiving-failed");
+}
+
 TEST_F(Upgrade, TakesTheOldVersionFromTheDataAfterAnUpgradeOfTheOperatingSystem)
 {
     project.packages.source = PackageSource::Distribution;

@@ -8,6 +8,8 @@
 
 #include <gmock/gmock.h>
 
+#include <QRegularExpression>
+
 namespace howdah::test::alerting_recipe_test {
 namespace {
 
@@ -39,6 +41,16 @@ TEST(AlertingRecipe, RunsLastAndConverges)
     simulation.run();
     EXPECT_EQ(textOf(simulation.plan()).toStdString(), textOf(Plan()).toStdString());
     EXPECT_TRUE(hasDeployedReceivers(simulation.project, simulation.inputs, simulation.facts["lb1"]));
+}
+
+TEST(AlertingRecipe, BothServersListenOnlyOnLoopback)
+{
+    const QString text = textOf(Simulation(alertingProject()).plan(), NewFiles::Whole);
+    const MonitoringSettings settings = alertingProject().monitoring;
+    for (const int port : {settings.ports.prometheus, settings.ports.alertmanager})
+        EXPECT_TRUE(text.contains(QString("--web.listen-address=127.0.0.1:%1").arg(port))) << port;
+    // Without an empty address, Alertmanager listens for its peers on all addresses.
+    EXPECT_TRUE(text.contains(QRegularExpression(R"(--cluster\.listen-address=["'\s])")));
 }
 
 TEST(AlertingRecipe, WritesAlertmanagersConfiguration)

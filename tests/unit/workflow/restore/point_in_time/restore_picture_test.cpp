@@ -150,6 +150,21 @@ TEST_F(RestorePicture, WhatMembersHaveIsKeptSoThereHasToBeRoom)
     EXPECT_FALSE(picture().forecast.refused) << "pg3 has room";
 }
 
+TEST_F(RestorePicture, IsRefusedWithAMemberThatIsNotInTheProject)
+{
+    project.hosts.pop_back();
+    facts.remove("pg3");
+    EXPECT_NE(refused(), "");
+    EXPECT_EQ(picture().forecast.refused.value_or(Error()).code, "member-not-in-project");
+}
+
+TEST_F(RestorePicture, IsRefusedOnAnotherToolsCluster)
+{
+    project.patroni.foreign.unit = "patroni.service";
+    EXPECT_NE(refused(), "");
+    EXPECT_EQ(picture().forecast.refused.value_or(Error()).code, "cluster-unmanaged");
+}
+
 TEST_F(RestorePicture, APauseAStrangerAndACrashAreRefused)
 {
     setList("pause", true);
