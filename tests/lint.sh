@@ -153,6 +153,7 @@ if [[ $mode != tidy ]]; then
     tests/lab/check-manifest || fail "correct tests/lab/manifest"
     tests/lab/check-assertions || fail "correct the assertions in tests/lab/scenarios/common.sh"
     tests/lab/check-pipes "${scripts[@]}" || fail "correct the pipelines above"
+    tests/check-promises || fail "correct the names of tests in tests/cases/promises"
     tests/words.sh || fail "remove what tests/words.sh has found"
     tests/translations.sh || fail "translate what tests/translations.sh has found"
     printf 'lint: %d files, %d of them C++, %d scripts\n' "${#existing[@]}" "${#sources[@]}" "${#scripts[@]}"
