@@ -14045,6 +14045,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>A rolling restart is required afterward, for %1</source>
         <translation>Danach ist ein rollierender Neustart nötig, für %1</translation>
     </message>
+    <message>
+        <source>Record the project&apos;s databases and users</source>
+        <translation>Datenbanken und Benutzer des Projekts vermerken</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Platform</name>
@@ -21844,6 +21848,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The load runs as a superuser, including any functions in check constraints and generated columns.</source>
         <translation>Das Laden läuft als Superuser, einschließlich der Funktionen in Check-Constraints und generierten Spalten.</translation>
     </message>
+    <message>
+        <source>Patroni gave no definite answer, but the cluster shows the result.</source>
+        <translation>Patroni hat nicht eindeutig geantwortet, aber der Cluster zeigt das Ergebnis.</translation>
+    </message>
+    <message>
+        <source>%1 on %2 from load balancer %3</source>
+        <translation>%1 auf %2 vom Load-Balancer %3</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -25741,10 +25753,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>noch nicht bereitgestellt</translation>
     </message>
     <message>
-        <source>%1 s old, partly %2 s</source>
-        <translation>%1 s alt, teils %2 s</translation>
-    </message>
-    <message>
         <source>not responding</source>
         <translation>antwortet nicht</translation>
     </message>
@@ -25910,6 +25918,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>WAL archiving fails</source>
         <translation>WAL-Archivierung scheitert</translation>
+    </message>
+    <message>
+        <source>up to %1 s old</source>
+        <translation>bis zu %1 s alt</translation>
     </message>
 </context>
 <context>
@@ -26504,6 +26516,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Enter repository keys on the Backups page, the credentials of alert receivers on the Alerting page, the LDAP password under Databases, and other passwords on the PostgreSQL or Network page.</source>
         <translation>Geben Sie die Schlüssel des Repositorys auf der Seite „Backups“ ein, die Zugangsdaten der Empfänger auf der Seite „Alarmierung“, das LDAP-Passwort unter „Datenbanken“ und andere Passwörter auf der Seite „PostgreSQL“ oder „Netzwerk“.</translation>
     </message>
+    <message>
+        <source>The secrets are locked.</source>
+        <translation>Die Secrets sind gesperrt.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DeployPage</name>
@@ -27067,10 +27083,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Devices found</source>
         <translation>Gefundene Geräte</translation>
-    </message>
-    <message>
-        <source>identified by hardware ID, so device order does not matter</source>
-        <translation>per Hardware-ID erkannt, die Reihenfolge ist daher unerheblich</translation>
     </message>
     <message>
         <source>Devices of the database hosts</source>
@@ -28727,6 +28739,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The cluster is paused, so %1 does not demote itself. Make sure that it is stopped.</source>
         <translation>Der Cluster ist pausiert, daher stuft sich %1 nicht herab. Stellen Sie sicher, dass es gestoppt ist.</translation>
     </message>
+    <message>
+        <source>%1 is back, but is not a healthy replica yet.</source>
+        <translation>%1 ist zurück, aber noch kein intaktes Replikat.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::LeaveFlow</name>
@@ -30362,14 +30378,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Ohne etcd kann kein Leader gewählt werden.</translation>
     </message>
     <message>
-        <source>If the only etcd member fails, the cluster has no leader and becomes read-only.</source>
-        <translation>Wenn das einzige etcd-Mitglied ausfällt, hat der Cluster keinen Leader und ist schreibgeschützt.</translation>
-    </message>
-    <message>
-        <source>Quorum requires %1 of %2 etcd members. Without quorum, the cluster has no leader and is read-only once ttl expires.</source>
-        <translation>Das Quorum erfordert %1 von %2 etcd-Mitgliedern. Ohne Quorum hat der Cluster nach Ablauf von ttl keinen Leader und ist schreibgeschützt.</translation>
-    </message>
-    <message>
         <source>If a load balancer fails</source>
         <translation>Wenn ein Load-Balancer ausfällt</translation>
     </message>
@@ -30752,6 +30760,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Clients stay connected during a switchover, but transaction mode breaks session state: SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in earlier versions, a client can run SQL as another user (CVE-2026-145683), and before 1.26.0 it can crash or hang the pooler without a login (CVE-2026-6664, -6668, -19888).</source>
         <translation>Clients bleiben bei einer Umschaltung verbunden, aber im Transaktionsmodus geht Sitzungszustand verloren: SET, LISTEN, Advisory Locks und temporäre Tabellen. Verwenden Sie PgBouncer 1.26.2 oder neuer: In älteren Versionen kann ein Client SQL als anderer Benutzer ausführen (CVE-2026-145683), und vor 1.26.0 kann er den Pooler ohne Anmeldung abstürzen oder hängen lassen (CVE-2026-6664, -6668, -19888).</translation>
+    </message>
+    <message>
+        <source>Without quorum, there is no failover, and the leader accepts writes only while it can reach all members.</source>
+        <translation>Ohne Quorum gibt es kein Failover, und der Leader nimmt nur Schreibzugriffe an, solange er alle Mitglieder erreicht.</translation>
+    </message>
+    <message>
+        <source>Without quorum, the cluster has no leader and is read-only once ttl expires.</source>
+        <translation>Ohne Quorum hat der Cluster nach Ablauf von ttl keinen Leader und ist schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Quorum requires the only etcd member.</source>
+        <translation>Das Quorum erfordert das einzige etcd-Mitglied.</translation>
+    </message>
+    <message>
+        <source>Quorum requires %1 of %2 etcd members.</source>
+        <translation>Das Quorum erfordert %1 von %2 etcd-Mitgliedern.</translation>
     </message>
 </context>
 <context>
@@ -36303,6 +36327,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Disable…</source>
         <translation>&amp;Deaktivieren…</translation>
+    </message>
+    <message>
+        <source>only the old login works</source>
+        <translation>nur das alte Login funktioniert</translation>
     </message>
 </context>
 <context>

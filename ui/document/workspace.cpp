@@ -200,7 +200,7 @@ QStringList Workspace::missingSecrets() const
 {
     QStringList labels;
     for (const RequiredSecret &required : requiredSecrets(document.project())) {
-        if (!required.generated && !vault.has(required.name))
+        if (vault.isRead() && !required.generated && !vault.has(required.name))
             labels << required.label;
     }
     return labels;

@@ -408,6 +408,9 @@ void HowdahStyle::polish(QWidget *widget)
     auto *label = qobject_cast<QLabel *>(widget);
     if (label != nullptr && label->textFormat() == Qt::AutoText)
         label->setTextFormat(Qt::PlainText);
+    // A message box is as wide as its text, which can be too narrow for its title.
+    if (label != nullptr && label->objectName() == u"qt_msgbox_label")
+        label->setMinimumWidth(380);
     QProxyStyle::polish(widget);
 }
 

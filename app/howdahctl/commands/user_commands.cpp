@@ -140,7 +140,7 @@ Result<> requireUnused(const Session &session, const QString &login)
     const AccessReport access = readAccessReport(session.project(), *found, session.stop());
     if (!access.failures.isEmpty())
         return fail(access.failures.first());
-    if (const QStringList lines = sessionLines(access, login); !lines.isEmpty())
+    if (const QStringList lines = sessionLines(session.project(), access, login); !lines.isEmpty())
         return fail(refusal("login-in-use", QStringLiteral("login %1 still has sessions").arg(login),
                             QStringLiteral("move these clients to the new login, or add --terminate"),
                             lines.join(u'\n')));

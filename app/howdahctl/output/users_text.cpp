@@ -38,7 +38,7 @@ QString usersText(const Project &project, const AccessReport &report)
     for (const DatabaseUser &user : usersAndOwners(project)) {
         for (const QString &login : enabledLogins(user))
             rows.push_back(userRow(project, user, login, report));
-        if (const QStringList lines = sessionLines(report, otherLogin(user)); !lines.isEmpty())
+        if (const QStringList lines = sessionLines(project, report, otherLogin(user)); !lines.isEmpty())
             notes << QStringLiteral("Sessions of the old login %1:\n  %2")
                          .arg(otherLogin(user), lines.join(QStringLiteral("\n  ")));
     }

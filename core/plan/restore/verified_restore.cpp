@@ -18,8 +18,10 @@ namespace howdah {
 QJsonObject restoreProgramOrder(const Project &project, const char *mode, const VerifiedRestore &restore)
 {
     QJsonArray roles;
-    for (const PasswordRole &account : passwordRoles(project))
-        roles.append(account.role);
+    if (!restore.onlyCopy) { // a copy keeps its passwords, and the scheduled test must not change with each user
+        for (const PasswordRole &account : passwordRoles(project))
+            roles.append(account.role);
+    }
     QJsonObject tablespaces;
     for (const TablespaceLocation &tablespace : declaredTablespaces(project))
         tablespaces.insert(tablespace.name, tablespace.directory);

@@ -165,6 +165,10 @@ void summarizeChanges(const PlanContext &context, const Plan &plan, PlanSummary 
         }
     }
     summary.changes += others.lines(QStringLiteral("%1 (%2)"));
+    if (summary.changes.isEmpty()) { // a plan with steps always says what it changes
+        for (const Step &step : plan.steps)
+            summary.changes << describeStep(step).value(0, SummaryText::tr("Record the project's databases and users"));
+    }
     summary.changes.removeDuplicates();
 }
 

@@ -288,7 +288,9 @@ Outcome OperationWorkflow::verify(const Prepared &prepared, const RunReport &rep
         && requestSteps(report.finishedSteps, operation_).isEmpty())
         outcome.error->hint = WorkflowText::tr("Nothing was changed.");
     if (!outcome.error && !result.answer.text.isEmpty())
-        outcome.details << result.answer.text;
+        outcome.details << (result.answer.answered == Answered::Unsure
+                                ? WorkflowText::tr("Patroni gave no definite answer, but the cluster shows the result.")
+                                : result.answer.text);
     outcome.details << open;
     return outcome;
 }

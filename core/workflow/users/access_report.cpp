@@ -147,13 +147,19 @@ int sessionCount(const AccessReport &report, const QString &login)
     return count;
 }
 
-QStringList sessionLines(const AccessReport &report, const QString &login)
+QStringList sessionLines(const Project &project, const AccessReport &report, const QString &login)
 {
+    const std::vector<const Host *> balancers = project.withRole(Role::Haproxy);
     QStringList lines;
     for (const LoginUse &use : report.sessions) {
-        if (use.login == login)
-            lines << WorkflowText::tr("%1 on %2 from %3").arg(QString::number(use.count), use.host, use.address)
-                         + (use.application.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(use.application));
+        if (use.login != login)
+            continue;
+        const auto balancer = std::ranges::find(balancers, use.address, &Host::memberAddress);
+        const QString count = QString::number(use.count);
+        lines << (balancer == balancers.end()
+                      ? WorkflowText::tr("%1 on %2 from %3").arg(count, use.host, use.address)
+                      : WorkflowText::tr("%1 on %2 from load balancer %3").arg(count, use.host, (*balancer)->name))
+                     + (use.application.isEmpty() ? QString() : QStringLiteral(" (%1)").arg(use.application));
     }
     return lines;
 }

@@ -53,7 +53,7 @@ void addPoolerClients(AccessReport &report, const QString &host, const QByteArra
 [[nodiscard]] std::optional<bool> canLogIn(const AccessReport &report, const QString &login);
 [[nodiscard]] int sessionCount(const AccessReport &report, const QString &login);
 /// A line for each host, address and application.
-[[nodiscard]] QStringList sessionLines(const AccessReport &report, const QString &login);
+[[nodiscard]] QStringList sessionLines(const Project &project, const AccessReport &report, const QString &login);
 /// What was found, and what to do.
 [[nodiscard]] QString findingText(const AccessFinding &finding);
 [[nodiscard]] bool isRepairable(const AccessFinding &finding);

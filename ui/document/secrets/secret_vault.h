@@ -36,6 +36,8 @@ public:
     void close();
 
     [[nodiscard]] Status status() const { return status_; }
+    /// Until then, a secret that is not in memory may still be in the store.
+    [[nodiscard]] bool isRead() const { return loaded_; }
     [[nodiscard]] const Error &error() const { return error_; }
     [[nodiscard]] const Secrets &secrets() const { return secrets_; }
     [[nodiscard]] bool has(const QString &name) const { return !secrets_.value(name).isEmpty(); }

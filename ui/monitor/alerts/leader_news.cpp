@@ -42,7 +42,9 @@ LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
             loss.arg(change->to) + u' '
                 + (status.paused ? Words::tr("The cluster is paused, so %1 does not demote itself. Make sure that it "
                                              "is stopped.")
-                                 : Words::tr("Start %1 again and it rejoins as a replica, or replace the host."))
+                   : old->patroniAnswers
+                       ? Words::tr("%1 is back, but is not a healthy replica yet.")
+                       : Words::tr("Start %1 again and it rejoins as a replica, or replace the host."))
                       .arg(change->from),
             change->from};
 }

@@ -373,8 +373,7 @@ Age ageOf(const MonitoredHost &host, qint64 now)
     const qint64 rest = std::max<qint64>(0, now - host.told.toMSecsSinceEpoch());
     const bool isLate = silence > 2 * expectedInterval;
     const bool isPartial = rest - silence > 2 * expectedInterval;
-    return {isPartial ? Words::tr("%1 s old, partly %2 s").arg(silence / 1000).arg(rest / 1000)
-                      : Words::tr("%1 s old").arg(silence / 1000),
+    return {isPartial ? Words::tr("up to %1 s old").arg(rest / 1000) : Words::tr("%1 s old").arg(silence / 1000),
             isLate ? State::Warning : State::Ok, isLate || isPartial};
 }
 

@@ -110,7 +110,9 @@ QStringList UserTable::cellsOf(const DatabaseUser &user) const
     if (const std::optional<LiveAccess::Reading> &reading = live_.reading(); reading && reading->report.logins) {
         const int current = sessionCount(reading->report, currentLogin(user));
         sessions =
-            !canLogIn(currentLogin(user)) ? tr("cannot log in")
+            user.rotating && !canLogIn(currentLogin(user)) && canLogIn(otherLogin(user))
+                ? tr("only the old login works")
+            : !canLogIn(currentLogin(user)) ? tr("cannot log in")
             : user.rotating
                 ? tr("%1, and %2 of the old login").arg(current).arg(sessionCount(reading->report, otherLogin(user)))
                 : QString::number(current);
@@ -268,7 +270,8 @@ void UserTable::askToFinishRotation(const DatabaseUser &user)
     connect(&live_, &LiveAccess::changed, question, [this, question, finish, login = otherLogin(user)] {
         const std::optional<LiveAccess::Reading> &reading = live_.reading();
         const bool isKnown = !live_.isReading() && reading && reading->report.failures.isEmpty();
-        const QStringList lines = isKnown ? sessionLines(reading->report, login) : QStringList();
+        const QStringList lines =
+            isKnown ? sessionLines(workspace_.document.project(), reading->report, login) : QStringList();
         finish->setEnabled(isKnown);
         question->setInformativeText(live_.isReading() || !reading ? tr("Reading its sessions…")
                                      : !isKnown                    ? tr("The sessions on %1 could not be read.")

@@ -181,7 +181,6 @@ QWidget *DisksPage::makeMounts()
 QWidget *DisksPage::makeDevices()
 {
     deviceCard_ = new Card(tr("Devices found"));
-    deviceCard_->setAside(tr("identified by hardware ID, so device order does not matter"));
     tree_->setModel(devices_);
     tree_->setItemDelegate(new CellDelegate(tree_));
     tree_->setAccessibleName(tr("Devices of the database hosts"));
@@ -262,7 +261,6 @@ void DisksPage::resizeEvent(QResizeEvent *event)
     Page::resizeEvent(event);
     const bool isNarrow = width() < narrow;
     inspector_->setFixedWidth(isNarrow ? inspectorWidth - 40 : inspectorWidth);
-    deviceCard_->setAside(isNarrow ? QString() : tr("identified by hardware ID, so device order does not matter"));
     afterRebuild();
     QMetaObject::invokeMethod(this, &DisksPage::fitMessages, Qt::QueuedConnection); // when the card has its width
 }

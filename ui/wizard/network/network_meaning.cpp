@@ -14,15 +14,14 @@ Meaning quorum(const Project &project)
     if (voters == 0)
         return {title, NetworkPage::tr("No leader can be elected without etcd."), State::Problem};
     const int needed = voters / 2 + 1;
+    const QString effect =
+        project.patroni.failsafeMode == FailsafeMode::On
+            ? NetworkPage::tr("Without quorum, there is no failover, and the leader accepts writes only while it can "
+                              "reach all members.")
+            : NetworkPage::tr("Without quorum, the cluster has no leader and is read-only once ttl expires.");
     if (voters == 1)
-        return {title,
-                NetworkPage::tr("If the only etcd member fails, the cluster has no leader and becomes read-only."),
-                State::Warning};
-    return {title,
-            NetworkPage::tr("Quorum requires %1 of %2 etcd members. Without quorum, the cluster has no leader and is "
-                            "read-only once ttl expires.")
-                .arg(needed)
-                .arg(voters),
+        return {title, NetworkPage::tr("Quorum requires the only etcd member.") + u' ' + effect, State::Warning};
+    return {title, NetworkPage::tr("Quorum requires %1 of %2 etcd members.").arg(needed).arg(voters) + u' ' + effect,
             voters % 2 == 0 ? std::optional(State::Problem) : std::nullopt};
 }
 

@@ -183,7 +183,8 @@ QString closedBecause(const Workspace &workspace, const DeployGate &gate)
                             : Words::tr("%n secrets are missing.", nullptr, static_cast<int>(missing));
     // A password that is on a host and nowhere else is lost with this window.
     if (workspace.vault.status() != SecretVault::Status::Open)
-        return Words::tr("The secrets are not stored yet.");
+        return workspace.vault.isRead() ? Words::tr("The secrets are not stored yet.")
+                                        : Words::tr("The secrets are locked.");
     if (compared == nullptr)
         return Words::tr("Compare with the hosts first.");
     if (!compared->isComplete())

@@ -345,6 +345,13 @@ TEST_F(ReviewPages, MissingSecretsAreNamed)
     EXPECT_FALSE(button("Compare")->isEnabled());
 }
 
+TEST_F(ReviewPages, LockedSecretsAreNotMissing)
+{
+    workspace->vault.close();
+    EXPECT_EQ(workspace->missingSecrets(), QStringList());
+    EXPECT_FALSE(page.canDeploy());
+}
+
 TEST_F(ReviewPages, OpensOnASummaryThatFitsALaptopScreen)
 {
     page.resize(1134, 620);

@@ -67,6 +67,14 @@ TEST_F(Operations, ALostAnswerIsNoFailure)
     EXPECT_TRUE(result().settled);
 }
 
+TEST_F(Operations, AnIndefiniteAnswerIsNotShownAsTheResult)
+{
+    expectSwitchover(http("503 Service Unavailable", "Switchover status unknown"), {{.leader = "pg2"}});
+    const Outcome outcome = operate(Switchover{"pg2"});
+    EXPECT_EQ(errorOf(outcome), "");
+    EXPECT_FALSE(outcome.details.contains(result().answer.text));
+}
+
 TEST_F(Operations, AFailedCheckpointDoesNotPreventASwitchover)
 {
     host("pg1").expect({.contains = "CHECKPOINT", .err = "too many clients", .status = 2});

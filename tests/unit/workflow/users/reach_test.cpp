@@ -91,8 +91,8 @@ TEST(AccessReports, PoolerClientsAreCountedWhateverTheirNames)
         QByteArray("type,user,addr,application_name,C,web,10.2.0.1,C,C,web,10.2.0.1,C,C,bi,10.2.0.2,a|\nb,")
             .replace(',', '\0'));
     EXPECT_EQ(sessionCount(report, "web"), 2);
-    EXPECT_EQ(sessionLines(report, "web").size(), 1);
-    EXPECT_FALSE(sessionLines(report, "bi").value(0, "\n").contains('\n'));
+    EXPECT_EQ(sessionLines({}, report, "web").size(), 1);
+    EXPECT_FALSE(sessionLines({}, report, "bi").value(0, "\n").contains('\n'));
     EXPECT_FALSE(addMemberAnswer(report, "pg1", "Traceback"));
     EXPECT_FALSE(report.logins);
 }

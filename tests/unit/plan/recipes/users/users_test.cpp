@@ -60,6 +60,15 @@ protected:
     std::vector<DatabaseUser> &users_ = hosts_.project.postgres.users;
 };
 
+TEST_F(Users, AChangeOfOnlyTheRecordedAccessIsSummarized)
+{
+    for (HostFacts &host : hosts_.facts)
+        host.files.remove(accessStateFile(hosts_.project.cluster));
+    const Plan plan = replan();
+    ASSERT_FALSE(plan.steps.empty());
+    EXPECT_EQ(summarizePlan(hosts_.project, hosts_.facts, plan).changes.size(), 1);
+}
+
 TEST_F(Users, ANewOwnerIsRefusedUntilItOwnsTheDatabase)
 {
     hosts_.project.postgres.databases[0].owner = "other";
