@@ -395,6 +395,29 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     </message>
 </context>
 <context>
+    <name>QPlatformTheme</name>
+    <message>
+        <source>Cancel</source>
+        <translation>Abbrechen</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>Discard</source>
+        <translation>Verwerfen</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>Öffnen</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>Speichern</translation>
+    </message>
+</context>
+<context>
     <name>ReachCells</name>
     <message>
         <source>open</source>
@@ -3875,10 +3898,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>spielten %1 WAL mit %2/s ein</translation>
     </message>
     <message>
-        <source>A restore to the present takes %1, for %2 of data and %3 of WAL. Basis: restore tests up to %4, which restored %5 at %6/s on %7, and %8.</source>
-        <translation>Eine Wiederherstellung bis zur Gegenwart dauert %1, für %2 Daten und %3 WAL. Grundlage: Wiederherstellungstests bis %4. Sie stellten %5 mit %6/s auf %7 wieder her und %8.</translation>
-    </message>
-    <message>
         <source>a part of the WAL</source>
         <translation>ein Teil des WAL</translation>
     </message>
@@ -4225,6 +4244,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The statistics of %1 begin at %2, and omit any time in which it was a replica.</source>
         <translation>Die Statistiken von %1 beginnen bei %2 und erfassen keine Zeit, in der es Replikat war.</translation>
+    </message>
+    <message>
+        <source>A restore to the present takes %1, for %2 of data and %3 of WAL. Basis: restore tests up to %4, which restored %5 at %6/s on %7, and %8. Their other steps took %9.</source>
+        <translation>Eine Wiederherstellung bis zur Gegenwart dauert %1, für %2 Daten und %3 WAL. Grundlage: Wiederherstellungstests bis %4. Sie stellten %5 mit %6/s auf %7 wieder her und %8. Ihre übrigen Schritte dauerten %9.</translation>
     </message>
 </context>
 <context>
@@ -8882,10 +8905,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Automatisches Failover für %1 pausieren</translation>
     </message>
     <message>
-        <source>If %1 fails, no replica is promoted until you resume automatic failover.</source>
-        <translation>Wenn %1 ausfällt, wird kein Replikat befördert, bis Sie das automatische Failover fortsetzen.</translation>
-    </message>
-    <message>
         <source>cluster %1 is already paused</source>
         <translation>Cluster %1 ist bereits pausiert</translation>
     </message>
@@ -10600,6 +10619,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>to restore it with those pages, allow corrupt pages (--allow-bad-pages)</source>
         <translation>um es mit diesen Seiten wiederherzustellen, erlauben Sie beschädigte Seiten (--allow-bad-pages)</translation>
+    </message>
+    <message>
+        <source>If %1 fails, no replica is promoted while automatic failover is paused.</source>
+        <translation>Fällt %1 aus, wird kein Replikat befördert, solange das automatische Failover pausiert ist.</translation>
+    </message>
+    <message>
+        <source>If this member was the leader before a failover, the commits that only it has are then discarded.</source>
+        <translation>War dieses Mitglied vor einem Failover der Leader, werden dabei die Commits verworfen, die nur es hat.</translation>
+    </message>
+    <message>
+        <source>the commits after the recovery target of the interrupted restore</source>
+        <translation>die Commits nach dem Ziel der unterbrochenen Wiederherstellung</translation>
     </message>
 </context>
 <context>
@@ -17861,10 +17892,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Clients verbinden sich über die anderen Load-Balancer.</translation>
     </message>
     <message>
-        <source>clients cannot connect, because there is no other load balancer. The cluster itself keeps running.</source>
-        <translation>Clients können sich nicht verbinden, weil es keinen anderen Load-Balancer gibt. Der Cluster selbst läuft weiter.</translation>
-    </message>
-    <message>
         <source>writes stop, because strict synchronous mode requires a replica and no other is available.</source>
         <translation>Schreibzugriffe sind nicht mehr möglich, weil der strikte synchrone Modus ein Replikat erfordert und kein anderes verfügbar ist.</translation>
     </message>
@@ -17883,10 +17910,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>it is on timeline %1 and lacks the commits on timeline %2</source>
         <translation>es ist auf Zeitleiste %1, und ihm fehlen die Commits auf Zeitleiste %2</translation>
-    </message>
-    <message>
-        <source>Clients cannot connect: there is no other load balancer.</source>
-        <translation>Clients können sich nicht verbinden: Es gibt keinen anderen Load-Balancer.</translation>
     </message>
     <message>
         <source>it has diverged and lacks the leader’s later commits</source>
@@ -17915,6 +17938,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>etcd is left with %1 of the %2 members that its quorum needs</source>
         <translation>etcd hat nur noch %1 der %2 Mitglieder, die das Quorum benötigt</translation>
+    </message>
+    <message>
+        <source>Clients cannot connect: no other load balancer is available.</source>
+        <translation>Clients können sich nicht verbinden: Kein anderer Load-Balancer ist verfügbar.</translation>
+    </message>
+    <message>
+        <source>clients cannot connect, because no other load balancer is available. The cluster itself keeps running.</source>
+        <translation>Clients können sich nicht verbinden, weil kein anderer Load-Balancer verfügbar ist. Der Cluster selbst läuft weiter.</translation>
     </message>
 </context>
 <context>
@@ -19231,10 +19262,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Howdah&apos;s services and files are removed from %1. Its data stays.</source>
         <translation>Die Dienste und Dateien von Howdah werden von %1 entfernt. Die Daten des Hosts bleiben erhalten.</translation>
-    </message>
-    <message>
-        <source>%1 remains an etcd member.</source>
-        <translation>%1 bleibt etcd-Mitglied.</translation>
     </message>
     <message>
         <source>%1 becomes an etcd member in its place.</source>
@@ -21856,6 +21883,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 on %2 from load balancer %3</source>
         <translation>%1 auf %2 vom Load-Balancer %3</translation>
     </message>
+    <message>
+        <source>As an exception, etcd stays: %1 remains an etcd member.</source>
+        <translation>Nur etcd bleibt: %1 ist weiterhin etcd-Mitglied.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -24284,7 +24315,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <name>howdah::ui::AlertingNote</name>
     <message>
         <source>Alerts are raised only while Howdah is open.</source>
-        <translation>Alarme werden nur ausgelöst, solange Howdah geöffnet ist.</translation>
+        <translation>Alarme nur bei geöffnetem Howdah.</translation>
     </message>
     <message>
         <source>Set up alerting</source>
@@ -25123,7 +25154,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Yes, may lose data</source>
-        <translation>Ja, Datenverlust möglich</translation>
+        <translation>Ja, Verlust möglich</translation>
     </message>
     <message>
         <source>No: %1</source>
@@ -25406,7 +25437,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Only if this computer does not store the source&apos;s secrets</source>
-        <translation>Nur wenn die Secrets der Quelle nicht auf diesem Computer gespeichert sind</translation>
+        <translation>Nur wenn sie nicht auf diesem Computer sind</translation>
     </message>
     <message>
         <source>&amp;Source project</source>
@@ -25922,6 +25953,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>up to %1 s old</source>
         <translation>bis zu %1 s alt</translation>
+    </message>
+    <message>
+        <source>Second primary</source>
+        <translation>Zweiter Primärserver</translation>
     </message>
 </context>
 <context>
@@ -27385,7 +27420,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Destination</source>
-        <translation>Ziel</translation>
+        <translation>Ablage</translation>
     </message>
     <message>
         <source>New name or file</source>
@@ -27958,7 +27993,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>None</source>
-        <translation>Keiner</translation>
+        <translation>Keine</translation>
     </message>
     <message>
         <source>Data loss</source>
@@ -28814,12 +28849,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Gehe zu oder ausführen</translation>
     </message>
     <message>
-        <source>Go to or run… (%1)</source>
-        <translation>Gehe zu oder ausführen… (%1)</translation>
-    </message>
-    <message>
         <source>No matches.</source>
         <translation>Keine Treffer.</translation>
+    </message>
+    <message>
+        <source>Go to… (%1)</source>
+        <translation>Gehe zu… (%1)</translation>
     </message>
 </context>
 <context>
@@ -29489,7 +29524,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>lag too high: %1</source>
-        <translation>Rückstand zu groß: %1</translation>
+        <translation>%1 Rückstand, zu groß</translation>
     </message>
     <message>
         <source>replay lag %1</source>
@@ -29625,10 +29660,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>2. Kopieren</translation>
     </message>
     <message>
-        <source>Copies the data while the source stays in use.</source>
-        <translation>Kopiert die Daten, während die Quelle in Betrieb bleibt.</translation>
-    </message>
-    <message>
         <source>3. Cut over</source>
         <translation>3. Umschalten</translation>
     </message>
@@ -29638,7 +29669,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Abort</source>
-        <translation>Abbrechen</translation>
+        <translation>Verwerfen</translation>
     </message>
     <message>
         <source>Restores the source, and removes the copy.</source>
@@ -29707,6 +29738,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Accept</source>
         <translation>Akzeptieren</translation>
+    </message>
+    <message>
+        <source>Rehearses (offline) or starts replicating (online). The source stays in use.</source>
+        <translation>Probelauf (offline) oder Start der Replikation (online). Die Quelle bleibt in Betrieb.</translation>
     </message>
 </context>
 <context>
@@ -30590,10 +30625,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Virtuelle IP</translation>
     </message>
     <message>
-        <source>Not available in %1. The connection string lists all load balancers instead.</source>
-        <translation>In %1 nicht verfügbar. Die Verbindungszeichenfolge nennt stattdessen alle Load-Balancer.</translation>
-    </message>
-    <message>
         <source>Requires two load balancers. Add them on the Hosts page.</source>
         <translation>Erfordert zwei Load-Balancer. Fügen Sie sie auf der Seite „Hosts“ hinzu.</translation>
     </message>
@@ -30776,6 +30807,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Quorum requires %1 of %2 etcd members.</source>
         <translation>Das Quorum erfordert %1 von %2 etcd-Mitgliedern.</translation>
+    </message>
+    <message>
+        <source>Not available in %1. Without one, the connection string lists all load balancers.</source>
+        <translation>In %1 nicht verfügbar. Ohne sie nennt die Verbindungszeichenfolge alle Load-Balancer.</translation>
     </message>
 </context>
 <context>
@@ -31163,10 +31198,6 @@ Nicht enthalten: %3.</translation>
         <translation>Parameter</translation>
     </message>
     <message>
-        <source>required</source>
-        <translation>nötig</translation>
-    </message>
-    <message>
         <source>computed on deploy</source>
         <translation>wird berechnet</translation>
     </message>
@@ -31191,16 +31222,20 @@ Nicht enthalten: %3.</translation>
         <translation>Projekt</translation>
     </message>
     <message>
-        <source>Unit</source>
-        <translation>Einheit</translation>
-    </message>
-    <message>
-        <source>Restart</source>
-        <translation>Neustart</translation>
-    </message>
-    <message>
         <source>Click or press F2 to override</source>
         <translation>Zum Überschreiben klicken oder F2 drücken</translation>
+    </message>
+    <message>
+        <source>Default unit</source>
+        <translation>Standardeinheit</translation>
+    </message>
+    <message>
+        <source>a restart</source>
+        <translation>einen Neustart</translation>
+    </message>
+    <message>
+        <source>A change requires</source>
+        <translation>Änderung erfordert</translation>
     </message>
 </context>
 <context>
@@ -32512,7 +32547,7 @@ Nicht enthalten: %3.</translation>
     </message>
     <message>
         <source>failed</source>
-        <translation>ausgefallen</translation>
+        <translation>fehlgeschlagen</translation>
     </message>
     <message>
         <source>Double-click to locate it</source>
@@ -32780,10 +32815,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Final comparison: no deployment steps remain</source>
         <translation>Abschlussvergleich: Es stehen keine Bereitstellungsschritte mehr aus</translation>
-    </message>
-    <message>
-        <source>use “Restart…” in Monitor to run a rolling restart</source>
-        <translation>führen Sie im Monitor mit „Neu starten…“ einen rollierenden Neustart aus</translation>
     </message>
     <message>
         <source>%1 hosts were checked</source>
@@ -33593,10 +33624,6 @@ Nicht enthalten: %3.</translation>
         <translation>Keiner</translation>
     </message>
     <message>
-        <source>%1 on %2 (%3), which has %4 free</source>
-        <translation>%1 auf %2 (%3), dort sind %4 frei</translation>
-    </message>
-    <message>
         <source>Overwrite the current data &amp;in place</source>
         <translation>Aktuelle Daten an Ort und &amp;Stelle überschreiben</translation>
     </message>
@@ -33723,6 +33750,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Duration</source>
         <translation>Dauer</translation>
+    </message>
+    <message>
+        <source>%1 on %2 (%3), which has the least to spare: %4 free</source>
+        <translation>%1 auf %2 (%3), wo es am knappsten ist: %4 frei</translation>
     </message>
 </context>
 <context>
@@ -36219,10 +36250,6 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>cannot log in</source>
         <translation>Anmeldung nicht möglich</translation>
-    </message>
-    <message>
-        <source>%1, and %2 of the old login</source>
-        <translation>%1, und %2 des alten Logins</translation>
     </message>
     <message>
         <source>%1 (old: %2)</source>

@@ -110,9 +110,6 @@ void addSettings(std::vector<ProofLine> &lines, const SettingsSeen &settings)
     QStringList unmet;
     for (const UnmetSetting &setting : settings.unmet)
         unmet << QStringLiteral("%1: %2, %3").arg(setting.member, settingText(setting), causeOf(setting));
-    if (std::ranges::any_of(settings.unmet,
-                            [](const UnmetSetting &one) { return one.why == UnmetSetting::Why::AwaitsRestart; }))
-        unmet << Words::tr("use “Restart…” in Monitor to run a rolling restart");
     if (!unmet.isEmpty())
         lines.push_back(
             {State::Warning, Words::tr("Some settings are not in effect"), unmet.join(QStringLiteral("; "))});

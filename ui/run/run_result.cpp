@@ -175,7 +175,7 @@ void RunResult::showUnverified(const Project &project, const RunEnd &end)
     const Error error = end.error.value_or(Error());
     QStringList detail{sentence(project, error.what), sentence(project, error.hint), end.nextStep};
     detail.removeAll(QString());
-    result_->setResult(Tone::Warn, tr("All steps succeeded, but verification is incomplete"), detail.join(u' '),
+    result_->setResult(Tone::Warn, tr("All steps succeeded, but verification is incomplete"), detail.join(u'\n'),
                        end.left ? proofLines(project, end) : std::vector<ProofLine>());
     offerResume(tr("Repeat verification"));
     offerReport();

@@ -399,6 +399,12 @@ void StartPage::checkAll()
 
 bool StartPage::eventFilter(QObject *watched, QEvent *event)
 {
+    if (watched == list_ && event->type() == QEvent::Resize) {
+        // The name and the health keep their space. The health includes the problems of the other columns.
+        for (const auto &[column, needed] :
+             {std::pair{ProjectModel::Lag, 900}, {ProjectModel::Disk, 800}, {ProjectModel::RestoreTest, 680}})
+            list_->setColumnHidden(column, list_->width() < needed);
+    }
     if (event->type() != QEvent::KeyPress)
         return QWidget::eventFilter(watched, event);
     auto *key = static_cast<QKeyEvent *>(event);

@@ -110,7 +110,9 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
     Cell cell = cellOf(index, option.font);
     QRect inside = option.rect.adjusted(margin, 0, -margin, 0);
     const QFontMetrics metrics(cell.font);
-    wrap(cell, index, inside.width(), std::min(mostLines, inside.height() / metrics.height()));
+    const QFontMetrics small(captionFont());
+    const int forText = inside.height() - (cell.sub.isEmpty() ? 0 : small.height());
+    wrap(cell, index, inside.width(), std::min(mostLines, forText / metrics.height()));
     painter->save();
     painter->setClipRect(option.rect);
 
@@ -124,7 +126,6 @@ void CellDelegate::paint(QPainter *painter, const QStyleOptionViewItem &option, 
         return;
     }
 
-    const QFontMetrics small(captionFont());
     const int height = heightOf(cell);
     int top = inside.top() + (inside.height() - height) / 2;
     int left = inside.left();

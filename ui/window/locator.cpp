@@ -31,11 +31,10 @@ public:
 Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     : QLineEdit(parent), targets_(std::move(targets))
 {
-    setPlaceholderText(
-        tr("Go to or run… (%1)").arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
+    setPlaceholderText(tr("Go to… (%1)").arg(QKeySequence(Qt::CTRL | Qt::Key_K).toString(QKeySequence::NativeText)));
     setAccessibleName(tr("Go to or run"));
     addAction(icon(QStringLiteral("edit-find")), QLineEdit::LeadingPosition);
-    setMinimumWidth(200);
+    setMinimumWidth(170);
     setMaximumWidth(260);
     auto *completer = new UnfilteredCompleter(this);
     completer->setModel(new QStringListModel(completer));

@@ -72,7 +72,6 @@ ModeBar::ModeBar(QWidget *locator, QWidget *parent)
     addWidget(locator);
     readOnly_->setObjectName(QStringLiteral("readOnly"));
     readOnly_->setCheckable(true);
-    readOnly_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     readOnly_->setIconSize({16, 16});
     readOnly_->setFocusPolicy(Qt::TabFocus);
     readOnly_->setToolTip(tr("Read-only mode blocks deployments and all operations that change a host."));
@@ -123,6 +122,21 @@ void ModeBar::setReadOnly(bool readOnly)
     readOnly_->setIcon(icon(readOnly ? QStringLiteral("lock") : QStringLiteral("unlock")));
     readOnly_->setText(readOnly ? tr("Read-only: on") : tr("Read-only: off"));
     readOnly_->setAccessibleName(readOnly_->text());
+    fitToWidth();
+}
+
+void ModeBar::resizeEvent(QResizeEvent *event)
+{
+    QToolBar::resizeEvent(event);
+    fitToWidth();
+}
+
+void ModeBar::fitToWidth()
+{
+    const bool isNarrow = width() < 1240;
+    tabs_->setIconSize(isNarrow ? QSize(0, 0) : QSize(16, 16));
+    readOnly_->setToolButtonStyle(isNarrow && !readOnly_->isChecked() ? Qt::ToolButtonIconOnly
+                                                                      : Qt::ToolButtonTextBesideIcon);
 }
 
 void ModeBar::setProject(const QString &name, State state, const QString &words)

@@ -35,7 +35,12 @@ Q_SIGNALS:
     void readOnlyChosen(bool readOnly);
     void modeChosen(int index);
 
+protected:
+    void resizeEvent(QResizeEvent *event) override;
+
 private:
+    void fitToWidth();
+
     StateIcon *state_;
     QToolButton *name_;
     QWidget *production_;

@@ -7,6 +7,16 @@
 
 namespace howdah::ui {
 
+namespace {
+
+/// The standard buttons, because Qt's own translations are a separate package.
+[[maybe_unused]] constexpr const char *standardButtons[] = {
+    QT_TRANSLATE_NOOP("QPlatformTheme", "Cancel"), QT_TRANSLATE_NOOP("QPlatformTheme", "Close"),
+    QT_TRANSLATE_NOOP("QPlatformTheme", "Discard"), QT_TRANSLATE_NOOP("QPlatformTheme", "Open"),
+    QT_TRANSLATE_NOOP("QPlatformTheme", "Save")};
+
+} // namespace
+
 void installTranslations(QCoreApplication &application, const QLocale &locale)
 {
     if (locale.language() != QLocale().language()) // else the desktop's, which knows the country, too

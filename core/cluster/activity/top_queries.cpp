@@ -23,7 +23,7 @@ FROM pg_extension WHERE extname = 'pg_stat_statements' \gset
 WITH known AS MATERIALIZED (
     SELECT userid, dbid, calls, rows, :spent AS milliseconds, left(query, 1000) AS query FROM :home.pg_stat_statements
     WHERE CASE WHEN dbid <> (SELECT oid FROM pg_database WHERE datname = 'postgres') THEN true
-        WHEN pg_get_userbyid(userid) = 'howdah_pooler' THEN false
+        WHEN pg_get_userbyid(userid) IN ('howdah_pooler', 'rewinder') THEN false
         ELSE left(coalesce(query, ''), 300) !~ ('^(' || array_to_string(ARRAY[
             'SELECT (pg_catalog[.]pg_postmaster_start_time[(][)], )?CASE WHEN pg_catalog[.]pg_is_in_recovery[(]',
             'SELECT (NOT )?pg_catalog[.](pg_is_in_recovery|pg_postmaster_start_time|pg_replication_slot_advance|pg_create_[a-z]*_replication_slot)[(]',

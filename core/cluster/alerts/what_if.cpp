@@ -93,7 +93,8 @@ bool isBalancedWithout(const Project &project, const ClusterStatus &status, cons
     if (status.balancers.empty())
         return project.withRole(Role::Haproxy).size() > 1;
     return std::any_of(status.balancers.begin(), status.balancers.end(), [&](const BalancerStatus &balancer) {
-        return balancer.host != host && (balancer.runs || !balancer.reached);
+        const bool takesAddress = !balancer.virtualIp || balancer.virtualIp->unitState == u"active";
+        return balancer.host != host && ((balancer.runs && takesAddress) || !balancer.reached);
     });
 }
 
@@ -213,16 +214,18 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
                               .arg(loss.candidates.front().reason);
         if (!isBalanced) {
             loss.serviceGoesOn = false;
-            loss.sentence += QLatin1Char(' ') + Words::tr("Clients cannot connect: there is no other load balancer.");
+            loss.sentence +=
+                QLatin1Char(' ') + Words::tr("Clients cannot connect: no other load balancer is available.");
         }
         return loss;
     }
     if (host->has(Role::Haproxy)) {
         loss.serviceGoesOn = isBalanced;
-        loss.sentence = ifDies
-                        + (isBalanced ? Words::tr("clients connect through the other load balancers.")
-                                      : Words::tr("clients cannot connect, because there is no other load balancer. "
-                                                  "The cluster itself keeps running."));
+        loss.sentence =
+            ifDies
+            + (isBalanced ? Words::tr("clients connect through the other load balancers.")
+                          : Words::tr("clients cannot connect, because no other load balancer is available. "
+                                      "The cluster itself keeps running."));
         return loss;
     }
     if (host->has(Role::Postgres)) {

@@ -8,7 +8,7 @@ OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus
 {
     OperationForecast f{
         Words::tr("Pause automatic failover for %1").arg(status.cluster),
-        {Words::tr("If %1 fails, no replica is promoted until you resume automatic failover.").arg(status.leader)},
+        {Words::tr("If %1 fails, no replica is promoted while automatic failover is paused.").arg(status.leader)},
         1};
     f.warnings = f.effects;
     if (status.paused)

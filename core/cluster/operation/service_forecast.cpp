@@ -124,7 +124,10 @@ QStringList startEffects(ServiceId service)
 {
     switch (service) {
     case ServiceId::Patroni:
-        return {Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader.")};
+        return {
+            Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader."),
+            Words::tr(
+                "If this member was the leader before a failover, the commits that only it has are then discarded.")};
     case ServiceId::Etcd: return {Words::tr("The etcd member counts toward quorum again as soon as it has caught up.")};
     case ServiceId::Haproxy: return {Words::tr("Clients can connect through this load balancer again.")};
     default: return {Words::tr("The service starts with its deployed configuration.")};

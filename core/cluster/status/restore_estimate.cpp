@@ -88,10 +88,11 @@ QString restoreEstimateText(const std::optional<RestoreEstimate> &estimate)
                                      .arg(bytesText(rates.walBytes), rateText(rates.walBytes, rates.walSeconds));
     return ClusterText::tr(
                "A restore to the present takes %1, for %2 of data and %3 of WAL. Basis: restore tests up to "
-               "%4, which restored %5 at %6/s on %7, and %8.")
+               "%4, which restored %5 at %6/s on %7, and %8. Their other steps took %9.")
         .arg(restoreTimeText(*estimate), bytesText(estimate->backup.databaseSize), bytesText(estimate->walBytes),
              momentText(estimate->test.finished), bytesText(rates.fileBytes),
-             rateText(rates.fileBytes, rates.fileSeconds), estimate->test.host, replay);
+             rateText(rates.fileBytes, rates.fileSeconds), estimate->test.host, replay,
+             spanText(std::llround(rates.otherSeconds)));
 }
 
 QJsonArray restoreEstimatesJson(const ClusterStatus &status)

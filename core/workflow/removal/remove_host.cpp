@@ -348,7 +348,7 @@ QStringList removalEffects(const Project &project, const RemovalOrder &order, co
                            .arg(host.name, member.name);
     }
     if (order.keepsEtcd)
-        effects << WorkflowText::tr("%1 remains an etcd member.").arg(host.name);
+        effects << WorkflowText::tr("As an exception, etcd stays: %1 remains an etcd member.").arg(host.name);
     if (!order.etcdTo.isEmpty())
         effects << WorkflowText::tr("%1 becomes an etcd member in its place.").arg(order.etcdTo);
     const bool isSynchronousStandby = std::ranges::any_of(

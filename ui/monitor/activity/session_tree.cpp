@@ -35,7 +35,10 @@ private:
     [[nodiscard]] QString words(int column) const
     {
         switch (column) {
-        case Who: return whoText(session_);
+        case Who:
+            return session_.application.isEmpty()
+                       ? whoText(session_)
+                       : QStringLiteral("%1 (%2)").arg(whoText(session_), session_.application);
         case Doing: return session_.progress.isEmpty() ? session_.state : session_.progress;
         case For: return durationText(1000 * session_.transactionSeconds.value_or(session_.stateSeconds));
         case WaitsFor: return session_.waits;

@@ -82,7 +82,7 @@ QVariant AlertModel::data(const QModelIndex &index, int role) const
     case StateRole: return index.column() == What ? QVariant::fromValue(finding->state) : QVariant();
     case SubTextRole: return index.column() == What ? withTaskNames(alert.cause) : QVariant();
     case HostRole: return alert.host;
-    case wrapRole: return index.column() == Next || (index.column() == What && alert.cause.isEmpty());
+    case wrapRole: return index.column() == Next || index.column() == What;
     case Qt::ToolTipRole:
     case Qt::AccessibleDescriptionRole:
         return QStringList{finding->text, withTaskNames(alert.cause), sinceText(alert), withTaskNames(alert.next)}

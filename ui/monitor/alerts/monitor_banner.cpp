@@ -109,7 +109,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     : QWidget(parent),
       chip_(new ChipLabel),
       finding_(textLabel()),
-      whatIf_(new ElidedLabel({}, Qt::ElideRight)),
+      whatIf_(textLabel()),
       resume_(new QPushButton(tr("Res&ume failover…"))),
       offer_(new QPushButton(tr("Go to Review")))
 {
@@ -117,6 +117,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     QSizePolicy wrapping = finding_->sizePolicy();
     wrapping.setHorizontalPolicy(QSizePolicy::Ignored);
     finding_->setSizePolicy(wrapping);
+    whatIf_->setSizePolicy(wrapping);
     whatIf_->setForegroundRole(QPalette::PlaceholderText);
     resume_->setProperty("changesHosts", true);
     auto *row = new QHBoxLayout;

@@ -9,8 +9,6 @@ class QPushButton;
 
 namespace howdah::ui {
 
-class ElidedLabel;
-
 /// The operation, the failover or the worst finding, then what the loss of the leader would mean.
 class MonitorBanner final : public QWidget {
     Q_OBJECT
@@ -30,7 +28,7 @@ Q_SIGNALS:
 private:
     ChipLabel *chip_;
     QLabel *finding_;
-    ElidedLabel *whatIf_;
+    QLabel *whatIf_;
     QPushButton *resume_;
     QPushButton *offer_; ///< the action of offered_
     Alert offered_;

@@ -51,8 +51,8 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
     std::vector<FactRow> rows;
     const MemberView *leader = picture.member(picture.leader);
     const bool follows = member.runs && member.listed && !member.leads && !picture.leader.isEmpty();
-    rows.push_back({Inspector::tr("Role"), member.leads         ? Inspector::tr("Leader")
-                                           : !member.listed     ? member.chip.text
+    rows.push_back({Inspector::tr("Role"), member.leads                           ? Inspector::tr("Leader")
+                                           : !member.listed || member.takesWrites ? member.chip.text
                                            : member.synchronous ? Inspector::tr("Replica, synchronous")
                                                                 : Inspector::tr("Replica, asynchronous")});
     rows.push_back({Inspector::tr("State"), follows && member.stateText == QLatin1String("streaming")

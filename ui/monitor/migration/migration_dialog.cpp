@@ -103,7 +103,8 @@ MigrationDialog::MigrationDialog(Workspace &workspace, QWidget *parent)
     inputs()->addRow(tr("Password"), password_);
     inputs()->addRow(tr("Method"), method_);
     addStage(MigrationAction::Trial, tr("1. Check"), tr("Looks for blockers, and tries the schema."));
-    addStage(MigrationAction::Start, tr("2. Copy"), tr("Copies the data while the source stays in use."));
+    addStage(MigrationAction::Start, tr("2. Copy"),
+             tr("Rehearses (offline) or starts replicating (online). The source stays in use."));
     addStage(MigrationAction::Cutover, tr("3. Cut over"), tr("Locks the source, completes the copy, and compares it."));
     addStage(MigrationAction::Abort, tr("Abort"), tr("Restores the source, and removes the copy."));
     addOptions();

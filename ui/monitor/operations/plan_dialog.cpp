@@ -48,7 +48,7 @@ PlanDialog::PlanDialog(const Prepared &prepared, bool byHost, QWidget *parent) :
         splitter->setPlan(prepared.project, plan);
     else
         splitter->setGroups(groupsInRunOrder(prepared.project, plan), tr("Select a step to see its commands."));
-    splitter->setSizes({400, 700});
+    splitter->setSizes({550, 550});
     auto *close = new QPushButton(tr("Close"));
     close->setDefault(true);
     auto *footer = new QHBoxLayout;

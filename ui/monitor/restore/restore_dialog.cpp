@@ -43,7 +43,7 @@ QString spaceNeededText(const RestoreCost &cost)
     });
     if (tightest == cost.space.end())
         return RestoreDialog::tr("None");
-    return RestoreDialog::tr("%1 on %2 (%3), which has %4 free")
+    return RestoreDialog::tr("%1 on %2 (%3), which has the least to spare: %4 free")
         .arg(sizeText(tightest->needed), tightest->member, tightest->mountPoint, sizeText(tightest->available));
 }
 

@@ -29,6 +29,8 @@ Chip chipOf(const MemberView &member, MemberRole role)
 {
     if (member.leads)
         return leaderChip(role == MemberRole::StandbyLeader ? Words::tr("Standby leader") : Words::tr("Leader"));
+    if (member.takesWrites)
+        return {Words::tr("Second primary"), Tone::Problem};
     if (member.ledLast)
         return {Words::tr("last known leader"), Tone::Unknown};
     if (role == MemberRole::QuorumStandby)
@@ -121,7 +123,7 @@ EdgeKind edgeTo(const MemberView &member, const ClusterStatus &status)
 {
     if (status.leader.isEmpty() || !member.listed)
         return EdgeKind::Unknown;
-    if (!member.runs || member.ahead)
+    if (!member.runs || member.ahead || member.takesWrites)
         return EdgeKind::OutOfRotation;
     return member.synchronous ? EdgeKind::Synchronous : EdgeKind::Asynchronous;
 }
@@ -144,7 +146,7 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.patroniSilent = view.inProject && view.reached && view.runs && !status.patroniAnswers;
     view.stateText = status.state;
     view.timeline = status.timeline;
-    view.lag = status.behind();
+    view.lag = view.patroniSilent ? status.replayBehind : status.behind(); // its entry in etcd is outdated
     view.ahead = status.ahead;
     view.cutOff = status.cutOff;
     view.takesWrites = status.takesWrites;
@@ -199,6 +201,8 @@ void showUndeployed(ClusterPicture &picture)
 
 QString headlineOf(const ClusterPicture &picture, qint64 now)
 {
+    if (std::ranges::any_of(picture.members, &MemberView::takesWrites))
+        return {}; // its alert comes first
     if (!picture.expectsOutage() && !picture.news.advice.isEmpty() && picture.lockWait.isEmpty())
         return picture.news.event;
     const auto hasNoRoute = [](const BalancerView &view) { return view.primary.known && view.primary.up().isEmpty(); };

@@ -122,7 +122,7 @@ QString MemberCard::stateLine(const MemberView &member)
 MemberCard::Brief MemberCard::briefOf(const MemberView &member)
 {
     const QString text = !member.inProject ? QStringLiteral("%1 · %2").arg(member.stateText, member.reason)
-                         : member.leads || !member.listed || member.age.isStale
+                         : member.leads || member.takesWrites || !member.listed || member.age.isStale
                              ? stateLine(member)
                              : tr("%1 · lag %2").arg(member.stateText, lagText(member));
     return {member.pendingRestart ? tr("%1 · restart pending").arg(text) : text,

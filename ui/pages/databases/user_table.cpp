@@ -109,13 +109,12 @@ QStringList UserTable::cellsOf(const DatabaseUser &user) const
     QString sessions = QStringLiteral("–");
     if (const std::optional<LiveAccess::Reading> &reading = live_.reading(); reading && reading->report.logins) {
         const int current = sessionCount(reading->report, currentLogin(user));
-        sessions =
-            user.rotating && !canLogIn(currentLogin(user)) && canLogIn(otherLogin(user))
-                ? tr("only the old login works")
-            : !canLogIn(currentLogin(user)) ? tr("cannot log in")
-            : user.rotating
-                ? tr("%1, and %2 of the old login").arg(current).arg(sessionCount(reading->report, otherLogin(user)))
-                : QString::number(current);
+        sessions = user.rotating && !canLogIn(currentLogin(user)) && canLogIn(otherLogin(user))
+                       ? tr("only the old login works")
+                   : !canLogIn(currentLogin(user)) ? tr("cannot log in")
+                   : user.rotating
+                       ? tr("%1 (old: %2)").arg(current).arg(sessionCount(reading->report, otherLogin(user)))
+                       : QString::number(current);
     }
     if (user.rotating)
         login = tr("%1 (old: %2)").arg(login, otherLogin(user));

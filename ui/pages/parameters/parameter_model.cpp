@@ -50,7 +50,7 @@ QVariant ParameterModel::data(const QModelIndex &index, int role) const
     if (role != Qt::DisplayRole)
         return {};
     if (index.column() == Restart)
-        return needsRestart(row.name) ? tr("required") : QString();
+        return needsRestart(row.name) ? tr("a restart") : QString();
     return index.column() == Name ? row.name : row.unit;
 }
 
@@ -115,8 +115,8 @@ QVariant ParameterModel::headerData(int section, Qt::Orientation orientation, in
     case Name: return tr("Parameter");
     case Running: return tr("Running");
     case Value: return tr("Project");
-    case Unit: return tr("Unit");
-    case Restart: return tr("Restart");
+    case Unit: return tr("Default unit");
+    case Restart: return tr("A change requires");
     default: return {};
     }
 }

@@ -27,7 +27,7 @@ const HostFacts *cloudBalancer(const Workspace &workspace)
 QString virtualIpNote(const Workspace &workspace)
 {
     if (const HostFacts *facts = cloudBalancer(workspace))
-        return NetworkPage::tr("Not available in %1. The connection string lists all load balancers instead.")
+        return NetworkPage::tr("Not available in %1. Without one, the connection string lists all load balancers.")
             .arg(cloudOf(*facts));
     if (workspace.document.project().withRole(Role::Haproxy).size() < 2)
         return NetworkPage::tr("Requires two load balancers. Add them on the Hosts page.");

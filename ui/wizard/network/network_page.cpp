@@ -111,7 +111,7 @@ void NetworkPage::addPorts()
     header->setSectionResizeMode(PortModel::From, QHeaderView::Stretch);
     header->resizeSection(PortModel::Service, 152);
     header->resizeSection(PortModel::Port, 84);
-    header->resizeSection(PortModel::Found, 156);
+    header->resizeSection(PortModel::Found, 124);
     table_->setFixedHeight(28 + ports_->rowCount() * portRowHeight + 2 * table_->frameWidth());
     Form *form = addForm(tr("Ports"), tr("all hosts use the same ports; click a port to change it"));
     form->addWideField(portsField, table_);

@@ -32,7 +32,7 @@ QString hostsText(const QStringList &hosts)
 ItemView::ItemView(QWidget *parent)
     : QWidget(parent),
       head_(new QWidget),
-      name_(new ElidedLabel),
+      name_(textLabel()),
       note_(mutedLabel()),
       modes_(new QWidget),
       group_(new QButtonGroup(this)),
@@ -43,6 +43,9 @@ ItemView::ItemView(QWidget *parent)
       nothing_(textLabel())
 {
     name_->setFont(boldFont());
+    QSizePolicy wrapping = name_->sizePolicy();
+    wrapping.setHorizontalPolicy(QSizePolicy::Ignored); // a long path must not widen the page
+    name_->setSizePolicy(wrapping);
     auto *segments = new QHBoxLayout(modes_);
     segments->setContentsMargins(0, 0, 0, 0);
     segments->setSpacing(0);

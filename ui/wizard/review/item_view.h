@@ -12,7 +12,6 @@ class QToolButton;
 namespace howdah::ui {
 
 class Card;
-class ElidedLabel;
 
 /// One entry of the plan, read in full: a file's changes, or commands by their labels. A button shows the full scripts instead.
 class ItemView final : public QWidget {
@@ -37,7 +36,7 @@ private:
 
     std::optional<PlanItem> item_;
     QWidget *head_;
-    ElidedLabel *name_;
+    QLabel *name_;
     QLabel *note_;
     QWidget *modes_;
     QButtonGroup *group_;

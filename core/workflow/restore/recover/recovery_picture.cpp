@@ -465,6 +465,9 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
         const QString meaning = picture.newest.isEmpty() ? QString() : meaningOfCutRestore(settling, *order.front());
         if (!meaning.isEmpty())
             forecast.effects << meaning;
+        if (!picture.newest.isEmpty() && order.front()->recovering)
+            forecast.sideLosses.push_back(
+                {Words::tr("the commits after the recovery target of the interrupted restore")});
         addMeaning(look, order, identifier, picture);
         notePause(look, picture);
         if (picture.steps.empty() && !forecast.refused)

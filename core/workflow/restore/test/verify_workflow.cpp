@@ -161,7 +161,8 @@ Plan VerifyWorkflow::plan(const Snapshot &snapshot) const
     test.progress = restoreTestProgress;
 
     Plan plan;
-    appendStep(plan, member->name, QStringLiteral("restore-test"), WorkflowText::tr("Restore test"))
+    // The time that is left is estimated by the step's id, and a deployment's "restore-test" only writes the timer.
+    appendStep(plan, member->name, QStringLiteral("test-restore"), WorkflowText::tr("Restore test"))
         .changes.push_back(test);
     return plan;
 }

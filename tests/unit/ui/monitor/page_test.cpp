@@ -306,11 +306,11 @@ TEST_F(Monitor, TheForecastCountsTheLastWritesAndIsWholeInTheSmallestWindow)
     const QString forecast = page_.picture().whatIf;
     EXPECT_TRUE(forecast.contains("512 KiB of unreplicated WAL and the most recent commits may be lost"))
         << forecast.toStdString();
-    const auto labels = page_.findChild<ui::MonitorBanner *>()->findChildren<ui::ElidedLabel *>();
+    const auto labels = page_.findChild<ui::MonitorBanner *>()->findChildren<QLabel *>();
     const auto label =
-        std::find_if(labels.begin(), labels.end(), [&](const ui::ElidedLabel *one) { return one->text() == forecast; });
+        std::find_if(labels.begin(), labels.end(), [&](const QLabel *one) { return one->text() == forecast; });
     ASSERT_NE(label, labels.end());
-    EXPECT_GE((*label)->width(), (*label)->sizeHint().width());
+    EXPECT_GE((*label)->height(), (*label)->heightForWidth((*label)->width()));
 }
 
 } // namespace

@@ -43,6 +43,18 @@ TEST_F(Picture, OfAHealthyClusterHasNothingToSay)
     EXPECT_EQ(picture.member("pg1")->age.text, "2 s old");
 }
 
+TEST_F(Picture, ASecondPrimaryIsNotShownAsAReplica)
+{
+    sample_.host("pg3").patroni =
+        QJsonObject{{"state", "running"}, {"role", "primary"}, {"xlog", QJsonObject{{"location", 1}}}};
+    const ClusterPicture picture = of(sample_);
+    ASSERT_TRUE(picture.member("pg3")->takesWrites);
+    EXPECT_EQ(picture.member("pg3")->chip.tone, ui::Tone::Problem);
+    EXPECT_NE(picture.member("pg3")->edge, picture.member("pg2")->edge);
+    EXPECT_EQ(picture.findings.front().alert.kind, AlertKind::SecondWriter);
+    EXPECT_EQ(picture.headline, "");
+}
+
 TEST_F(Picture, SettingsReadBeforeARestartAreForgotten)
 {
     sample_.host("pg1").settings.emplace();
