@@ -10629,8 +10629,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>War dieses Mitglied vor einem Failover der Leader, werden dabei die Commits verworfen, die nur es hat.</translation>
     </message>
     <message>
-        <source>the commits after the recovery target of the interrupted restore</source>
-        <translation>die Commits nach dem Ziel der unterbrochenen Wiederherstellung</translation>
+        <source>The cluster lacks the commits after the recovery target of the interrupted restore.</source>
+        <translation>Dem Cluster fehlen die Commits nach dem Ziel der unterbrochenen Wiederherstellung.</translation>
     </message>
 </context>
 <context>
@@ -17946,6 +17946,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>clients cannot connect, because no other load balancer is available. The cluster itself keeps running.</source>
         <translation>Clients können sich nicht verbinden, weil kein anderer Load-Balancer verfügbar ist. Der Cluster selbst läuft weiter.</translation>
+    </message>
+    <message>
+        <source>this standby site loses its etcd quorum and its leader. Writes at the primary site continue.</source>
+        <translation>Dieser Standby-Standort verliert sein etcd-Quorum und seinen Leader. Am Primärstandort wird weiter geschrieben.</translation>
     </message>
 </context>
 <context>
@@ -28207,10 +28211,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Rolle</translation>
     </message>
     <message>
-        <source>Leader</source>
-        <translation>Leader</translation>
-    </message>
-    <message>
         <source>Replica, synchronous</source>
         <translation>Replikat, synchron</translation>
     </message>
@@ -28416,6 +28416,26 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>one member at a time</source>
         <translation>ein Mitglied nach dem anderen</translation>
+    </message>
+    <message>
+        <source>%1: invalidated</source>
+        <translation>%1: ungültig geworden</translation>
+    </message>
+    <message>
+        <source>%1: active, retains %2</source>
+        <translation>%1: aktiv, hält %2 zurück</translation>
+    </message>
+    <message>
+        <source>%1: inactive, retains %2</source>
+        <translation>%1: inaktiv, hält %2 zurück</translation>
+    </message>
+    <message>
+        <source>and %1 more</source>
+        <translation>und %1 weitere</translation>
+    </message>
+    <message>
+        <source>Slots</source>
+        <translation>Slots</translation>
     </message>
 </context>
 <context>
@@ -29483,6 +29503,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Interrupted: Resume…</source>
         <translation>Unterbrochen: Fortsetzen…</translation>
+    </message>
+    <message>
+        <source>Replication slots</source>
+        <translation>Replikations-Slots</translation>
+    </message>
+    <message>
+        <source>in the leader&apos;s details in Monitor</source>
+        <translation>in den Details des Leaders im Monitor</translation>
     </message>
 </context>
 <context>

@@ -126,6 +126,7 @@ std::vector<Target> MainWindow::targets()
         const auto go = [this](Step step) { goTo(step); };
         for (Target &target : projectTargets(workspace_->document.project(), *setup_, go))
             found.push_back(std::move(target));
+        found.push_back({tr("Replication slots"), tr("in the leader's details in Monitor"), [this] { showMonitor(); }});
     }
     return found;
 }

@@ -181,7 +181,12 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
     if (!quorum) {
         // In failsafe mode the leader asks every member that it knew, so the loss of one ends that.
         loss.serviceGoesOn = status.failsafeMode && !host->has(Role::Postgres) && !status.leader.isEmpty();
-        loss.sentence = ifDies + withoutQuorum(loss, status.leader);
+        const bool isStandbySite = status.site && status.site->role == SiteRole::Standby;
+        loss.sentence =
+            ifDies
+            + (isStandbySite && !loss.serviceGoesOn ? Words::tr(
+                   "this standby site loses its etcd quorum and its leader. Writes at the primary site continue.")
+                                                    : withoutQuorum(loss, status.leader));
         return loss;
     }
     if (leads) {

@@ -10,10 +10,13 @@ Result<ClusterRecord> readRecordFrom(const HostAddress &member, const QString &c
                                      const std::stop_token &stop)
 {
     const Result<std::unique_ptr<Transport>> transport = connect(member, stop);
-    if (!transport)
-        return fail(transport.error());
+    return transport ? readRecordFrom(**transport, cluster, stop) : fail(transport.error());
+}
+
+Result<ClusterRecord> readRecordFrom(Transport &member, const QString &cluster, const std::stop_token &stop)
+{
     const Result<CommandOutput> output =
-        (*transport)->run(Command::program({QStringLiteral("cat"), recordFile(cluster)}), stop);
+        member.run(Command::program({QStringLiteral("cat"), recordFile(cluster)}), stop);
     return output ? parseRecord(output->out, cluster) : fail(output.error());
 }
 

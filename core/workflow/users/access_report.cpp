@@ -4,6 +4,7 @@
 #include "core/facts/json.h"
 #include "core/plan/recipes/users/users_recipe.h"
 #include "core/project/availability/pooler.h"
+#include "core/run/survey/deployed_project.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/workflow_text.h"
 
@@ -85,6 +86,10 @@ AccessReport readAccessReport(const Project &project, const Survey &found, const
                 runsPooler(project, host) ? readPoolers(project, host.name, *transport, stop, report) : Result<>();
             !read)
             report.failures.insert(host.name, read.error());
+        if (!report.clientNetworks && host.has(Role::Postgres) && !report.failures.contains(host.name)) {
+            if (const Result<ClusterRecord> record = readRecordFrom(*transport, project.cluster, stop))
+                report.clientNetworks = record->project.postgres.clientNetworks;
+        }
     }
     return report;
 }

@@ -38,7 +38,8 @@ struct AccessReport {
     QMap<QString, QString> owners{};                   ///< of all databases
     QStringList rules{};                               ///< of pg_hba.conf, as Patroni has them
     QStringList poolerRules{};
-    QMap<QString, Error> failures{}; ///< by host; its sessions are missing
+    std::optional<QStringList> clientNetworks{}; ///< of the last deployment; absent if no member has its record
+    QMap<QString, Error> failures{};             ///< by host; its sessions are missing
 };
 
 /// Queries every member and pooler, and changes nothing. `database`: one to report besides those of the project.

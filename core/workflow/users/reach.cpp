@@ -183,7 +183,9 @@ AccessReport expectedAccess(const Project &project, const ClusterFacts &facts)
 std::vector<PortAnswer> answerReach(const Project &project, const ClusterFacts &facts, const AccessReport &report,
                                     const ReachQuestion &question)
 {
-    const ReachJudge judge(project, facts, report, question);
+    Project deployed = project;
+    deployed.postgres.clientNetworks = report.clientNetworks.value_or(project.postgres.clientNetworks);
+    const ReachJudge judge(deployed, facts, report, question);
     std::vector<PortAnswer> answers;
     const auto add = [&](std::initializer_list<int> ports, const char *path, const Judgment &ofPath) {
         const Judgment judgment = stricterOf(ofPath, judge.ofRole());

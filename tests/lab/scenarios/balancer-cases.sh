@@ -19,6 +19,25 @@ case_reload-then-failover() {
     await 25 "the direct session ends before the leader lock expires" application_has_ended pgbench-direct
     writes_resume 50
 }
+# Clients without connect_timeout keep arriving, so HAProxy is still connecting some of them when it marks the server down.
+case_connecting-clients() {
+    local ports=(5000 5001) lost=("$primary") member
+    for member in "${members[@]}"; do [[ $member == "$primary" || ${#lost[@]} -eq 2 ]] || lost+=("$member"); done
+    for member in "${lost[@]}"; do cut_off "$member" lb1; done
+    as_root app1 python3 -c '
+import select, socket, sys, time
+waiting = []
+for _ in range(40):
+    for port in sys.argv[2:]:
+        waiting.append(socket.create_connection((sys.argv[1], int(port))))
+        waiting[-1].sendall(bytes.fromhex("0000000804d2162f"))  # SSLRequest
+    time.sleep(0.3)
+deadline = time.monotonic() + 45
+while waiting and time.monotonic() < deadline:
+    waiting = list(set(waiting) - set(select.select(waiting, [], [], 1)[0]))
+sys.exit("%d clients got neither an answer nor the end of their connection" % len(waiting) if waiting else 0)
+' "$(address lb1)" "${ports[@]}" || die "HAProxy lets connecting clients hang"
+}
 case_replica-poolers-stop() {
     local host other
     other=$([[ $(holder) == lb1 ]] && echo lb2 || echo lb1)

@@ -133,6 +133,9 @@ void TimeChart::paintAxes(QPainter &painter, const QRectF &area) const
         const double level = area.bottom() - share * area.height();
         painter.setPen(tokens.line);
         painter.drawLine(QLineF(area.left(), level, area.right(), level));
+        // In a low chart, only the labels that do not overlap are drawn.
+        if (share < 1 && area.height() < (share > 0 ? 2 : 1) * row)
+            continue;
         painter.setPen(tokens.muted);
         painter.drawText(QRectF(0, level - row / 2, area.left() - 6, row), Qt::AlignRight,
                          figureText(figure_, share * top_));

@@ -51,8 +51,7 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
     std::vector<FactRow> rows;
     const MemberView *leader = picture.member(picture.leader);
     const bool follows = member.runs && member.listed && !member.leads && !picture.leader.isEmpty();
-    rows.push_back({Inspector::tr("Role"), member.leads                           ? Inspector::tr("Leader")
-                                           : !member.listed || member.takesWrites ? member.chip.text
+    rows.push_back({Inspector::tr("Role"), member.leads || !member.listed || member.takesWrites ? member.chip.text
                                            : member.synchronous ? Inspector::tr("Replica, synchronous")
                                                                 : Inspector::tr("Replica, asynchronous")});
     rows.push_back({Inspector::tr("State"), follows && member.stateText == QLatin1String("streaming")
@@ -85,6 +84,21 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
     if (member.restartsAt.isValid())
         rows.push_back({Inspector::tr("Restarts at"), clockText(member.restartsAt, QDateTime::currentDateTime())});
     return rows;
+}
+
+/// Those that retain the most WAL come first.
+FactRow slotRow(std::vector<SlotFact> all)
+{
+    constexpr qsizetype mostSlots = 10;
+    std::ranges::stable_sort(all, std::greater(), &SlotFact::retained);
+    QStringList lines;
+    for (const SlotFact &slot : all)
+        lines << (slot.lost     ? Inspector::tr("%1: invalidated").arg(slot.name)
+                  : slot.active ? Inspector::tr("%1: active, retains %2").arg(slot.name, sizeText(slot.retained))
+                                : Inspector::tr("%1: inactive, retains %2").arg(slot.name, sizeText(slot.retained)));
+    if (lines.size() > mostSlots)
+        lines = lines.mid(0, mostSlots) << Inspector::tr("and %1 more").arg(lines.size() - mostSlots);
+    return {Inspector::tr("Slots"), lines.isEmpty() ? Inspector::tr("none") : lines.join(u'\n')};
 }
 
 std::vector<FactRow> programRows(const MemberDetail &detail)
@@ -316,6 +330,8 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
         const MemberDetail detail = seen.facts ? memberDetail(*seen.facts, host_) : MemberDetail{};
         const std::vector<FactRow> own = memberRows(*member, picture, detail);
         rows.insert(rows.begin(), own.begin(), own.end());
+        if (member->leads && seen.facts && seen.facts->live)
+            rows.push_back(slotRow(seen.facts->live->risks.replicationSlots));
         versions = programRows(detail);
     }
     for (const EtcdVoter &voter : picture.etcd.voters) {

@@ -138,6 +138,7 @@ struct RepositoryView {
     QString lastBackup; ///< "last backup: diff, 01:06"
     QString lastBackupAge;
     QString problem;
+    bool receivesWal = true; ///< false at a standby site
     bool operator==(const RepositoryView &) const = default;
 };
 

@@ -222,6 +222,7 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
     view.state = State::Ok;
     if (status.site && status.site->role == SiteRole::Standby) {
         view.lastBackup = Words::tr("used after a promotion");
+        view.receivesWal = false;
         return view;
     }
     if (status.backups.empty()) {

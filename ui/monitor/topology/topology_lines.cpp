@@ -22,7 +22,10 @@ struct Words {
 LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
 {
     const bool led = !picture.leader.isEmpty();
-    LinePicture lines{led || (!picture.waiting && !picture.nobodyReached), led, picture.repository.exists, {}};
+    LinePicture lines{led || (!picture.waiting && !picture.nobodyReached),
+                      led,
+                      picture.repository.exists && picture.repository.receivesWal,
+                      {}};
     lines.failover = picture.failover;
     for (const QString &name : places.below) {
         const MemberView &member = *picture.member(name);

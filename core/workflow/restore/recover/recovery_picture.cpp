@@ -466,8 +466,8 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
         if (!meaning.isEmpty())
             forecast.effects << meaning;
         if (!picture.newest.isEmpty() && order.front()->recovering)
-            forecast.sideLosses.push_back(
-                {Words::tr("the commits after the recovery target of the interrupted restore")});
+            forecast.warn(
+                Words::tr("The cluster lacks the commits after the recovery target of the interrupted restore."));
         addMeaning(look, order, identifier, picture);
         notePause(look, picture);
         if (picture.steps.empty() && !forecast.refused)

@@ -174,6 +174,11 @@ TEST_F(WhatIf, AnOnlyLoadBalancerCutsTheClientsOff)
     EXPECT_TRUE(dies("lb1").serviceGoesOn);
     status_.balancers = {balancer("lb1", true), balancer("lb2", false)};
     EXPECT_FALSE(dies("lb1").serviceGoesOn) << "the other one does not run";
+    status_.balancers.back() = balancer("lb2", true);
+    for (const char *keepalived : {"active", "failed"}) {
+        status_.balancers.back().virtualIp = VirtualIpStatus{.unitState = keepalived};
+        EXPECT_EQ(dies("lb1").serviceGoesOn, qstrcmp(keepalived, "active") == 0) << keepalived;
+    }
 }
 
 TEST_F(WhatIf, ALeaderMayTakeTheOnlyLoadBalancerWithIt)

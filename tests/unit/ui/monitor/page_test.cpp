@@ -1,5 +1,6 @@
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "ui/monitor/alerts/monitor_banner.h"
+#include "ui/monitor/inspector/inspector.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/operations/failover_dialog.h"
 #include "ui/monitor/topology/members_model.h"
@@ -128,6 +129,18 @@ TEST_F(Monitor, AScheduledSwitchoverCanBeCancelled)
     workspace_->monitor.replay(sample_.project, sample_.samples());
     EXPECT_TRUE(page_.actions().cancelSwitchover->isVisible());
     EXPECT_TRUE(page_.picture().findings.front().text.contains("A switchover to pg2 is scheduled"));
+}
+
+TEST_F(Monitor, TheLeadersDetailsListItsSlotsByRetainedWal)
+{
+    LivePostgres live = sample_.host("pg1").live.value_or(LivePostgres());
+    live.risks.replicationSlots = {{.name = "small", .active = true}, {.name = "forgotten", .retained = 5 << 20}};
+    sample_.host("pg1").live = live;
+    show();
+    page_.select("pg1");
+    const QString details = page_.findChild<ui::Inspector *>()->asText();
+    EXPECT_GT(details.indexOf("forgotten"), 0);
+    EXPECT_GT(details.indexOf("small"), details.indexOf("forgotten"));
 }
 
 TEST_F(Monitor, ReadOnlyAlsoHoldsForTheButtonsOfTheInspector)

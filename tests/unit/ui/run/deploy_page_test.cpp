@@ -219,7 +219,7 @@ TEST_F(DeployPages, WhileARestartIsPendingSomethingIsLeftToDo)
     end.settings.emplace().unmet.push_back({"pg1", "max_connections", "300", "200", UnmetSetting::Why::AwaitsRestart});
     workspace->deployment.replay(run.compared, run.events, end);
     EXPECT_FALSE(says("all hosts match the project"));
-    EXPECT_TRUE(says("rolling restart"));
+    EXPECT_TRUE(says("max_connections"));
 }
 
 TEST_F(DeployPages, ADoneRunShowsItsProofsAndLeadsToTheMonitor)

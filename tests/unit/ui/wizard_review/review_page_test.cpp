@@ -90,7 +90,7 @@ TEST_F(ReviewPages, DeployWaitsUntilTheSecretsAreStored)
     ASSERT_TRUE(page.canDeploy());
     workspace->vault.setStore(std::make_shared<MemorySecretStore>()); // nothing of it was read, nothing is in it
     EXPECT_FALSE(page.canDeploy());
-    EXPECT_EQ(page.deployReason(), "The secrets are not stored yet.");
+    EXPECT_EQ(page.deployReason(), "The secrets are locked.");
 }
 
 TEST_F(ReviewPages, APlanWithOtherSecretsIsComparedAgain)

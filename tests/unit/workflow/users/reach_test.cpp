@@ -37,6 +37,16 @@ protected:
     Project project_ = plainProject();
 };
 
+TEST_F(Reach, AClientNetworkCountsOnlyOnceItIsDeployed)
+{
+    AccessReport live = expectedAccess(project_, {});
+    live.rules << "hostssl all all all scram-sha-256";
+    live.clientNetworks = project_.postgres.clientNetworks;
+    project_.postgres.clientNetworks = {"10.30.0.0/16"};
+    EXPECT_EQ(ask("web", "app", "10.30.0.1", live), "unknown no no");
+    EXPECT_EQ(ask("web", "app", "10.20.9.9", live), "yes yes yes");
+}
+
 TEST_F(Reach, FollowsTheAccessTheNetworksAndThePaths)
 {
     EXPECT_EQ(ask("web", "app", "10.20.9.9"), "yes yes yes");
