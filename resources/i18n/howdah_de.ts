@@ -10625,12 +10625,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Fällt %1 aus, wird kein Replikat befördert, solange das automatische Failover pausiert ist.</translation>
     </message>
     <message>
-        <source>If this member was the leader before a failover, the commits that only it has are then discarded.</source>
-        <translation>War dieses Mitglied vor einem Failover der Leader, werden dabei die Commits verworfen, die nur es hat.</translation>
-    </message>
-    <message>
         <source>The cluster lacks the commits after the recovery target of the interrupted restore.</source>
         <translation>Dem Cluster fehlen die Commits nach dem Ziel der unterbrochenen Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>If %1 was the leader before a failover, the commits that only it has are discarded.</source>
+        <translation>War %1 vor einem Failover der Leader, werden die Commits verworfen, die nur dieses Mitglied hat.</translation>
     </message>
 </context>
 <context>
@@ -25230,6 +25230,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Renew certificates</source>
         <translation>Zertifikate erneuern</translation>
     </message>
+    <message>
+        <source>First expiry</source>
+        <translation>Erster Ablauf</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ChangedKeyCard</name>
@@ -28437,6 +28441,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Slots</source>
         <translation>Slots</translation>
     </message>
+    <message>
+        <source>Certificate</source>
+        <translation>Zertifikat</translation>
+    </message>
+    <message>
+        <source>expires %1</source>
+        <translation>läuft ab: %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ItemView</name>
@@ -28797,6 +28809,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 is back, but is not a healthy replica yet.</source>
         <translation>%1 ist zurück, aber noch kein intaktes Replikat.</translation>
+    </message>
+    <message>
+        <source>Committed transactions were lost; Events lists them.</source>
+        <translation>Committete Transaktionen sind verloren gegangen; „Ereignisse“ listet sie auf.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 is stopped. Resume automatic failover before you start it.</source>
+        <translation>PostgreSQL auf %1 ist gestoppt. Setzen Sie das automatische Failover fort, bevor Sie es starten.</translation>
+    </message>
+    <message>
+        <source>Patroni is not running on %1. Start it with Member &gt; Start or stop services.</source>
+        <translation>Patroni läuft auf %1 nicht. Starten Sie es mit „Mitglied &gt; Dienste starten oder stoppen“.</translation>
     </message>
 </context>
 <context>
@@ -36023,12 +36047,12 @@ Nicht enthalten: %2.</translation>
         <translation>%1 akt&amp;ualisieren, dann %2 bereitstellen</translation>
     </message>
     <message>
-        <source>%1 must admit the hosts of %2 before they can copy its data. These are the changes to %1.</source>
-        <translation>%1 muss die Hosts von %2 zulassen, bevor sie seine Daten kopieren können. Dies sind die Änderungen an %1.</translation>
-    </message>
-    <message>
         <source>Reading the secrets of %1…</source>
         <translation>Die Secrets von %1 werden gelesen…</translation>
+    </message>
+    <message>
+        <source>%1 must admit the hosts of %2 before they can copy its data. “What will happen” lists the steps on %1.</source>
+        <translation>%1 muss die Hosts von %2 zulassen, bevor sie seine Daten kopieren können. „Was geschehen wird“ nennt die Schritte auf %1.</translation>
     </message>
 </context>
 <context>

@@ -20,12 +20,13 @@ bool isLetter(QChar letter)
     return letter.isLetterOrNumber() || letter == QLatin1Char('_') || letter == QLatin1Char('-');
 }
 
-/// As a word of its own: "ERROR: x", "[WARNING]", but not "error_log" or "no-error".
+/// As a word of its own: "ERROR: x", "[WARNING]", but not "error_log", "no-error" or the SQL literal 'failed'.
 bool hasWord(const QString &text, QLatin1StringView word, Qt::CaseSensitivity sensitivity)
 {
     for (qsizetype at = text.indexOf(word, 0, sensitivity); at >= 0; at = text.indexOf(word, at + 1, sensitivity)) {
         const qsizetype after = at + word.size();
-        if ((at == 0 || !isLetter(text.at(at - 1))) && (after >= text.size() || !isLetter(text.at(after))))
+        const QChar before = at == 0 ? QChar() : text.at(at - 1);
+        if (!isLetter(before) && before != u'\'' && (after >= text.size() || !isLetter(text.at(after))))
             return true;
     }
     return false;

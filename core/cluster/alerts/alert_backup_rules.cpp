@@ -22,10 +22,12 @@ std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
     const auto &links = facts.control.first().links;
     const auto wal = std::ranges::find_if(links, &DataLink::isWal);
     const Mount *mount = mountOf(wal == links.end() ? facts.control.firstKey() : wal->resolved, facts);
-    if (mount == nullptr || waits <= 0 || facts.live->waitingBytes <= 0)
+    // The oldest file was complete when the wait began, and a few files give no reliable rate.
+    const int files = facts.live->waitingToArchive.value_or(0);
+    if (mount == nullptr || waits <= 0 || facts.live->waitingBytes <= 0 || files < 4)
         return std::nullopt;
-    return static_cast<qint64>(static_cast<double>(mount->available) / static_cast<double>(facts.live->waitingBytes)
-                               * static_cast<double>(waits));
+    const double written = static_cast<double>(facts.live->waitingBytes) * (files - 1) / files;
+    return static_cast<qint64>(static_cast<double>(mount->available) / written * static_cast<double>(waits));
 }
 
 /// pgBackRest may hang for as long as it likes without failing: what counts is how long a file waits.

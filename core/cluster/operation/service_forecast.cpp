@@ -124,10 +124,7 @@ QStringList startEffects(ServiceId service)
 {
     switch (service) {
     case ServiceId::Patroni:
-        return {
-            Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader."),
-            Words::tr(
-                "If this member was the leader before a failover, the commits that only it has are then discarded.")};
+        return {Words::tr("Patroni starts PostgreSQL, as a replica if another member is the leader.")};
     case ServiceId::Etcd: return {Words::tr("The etcd member counts toward quorum again as soon as it has caught up.")};
     case ServiceId::Haproxy: return {Words::tr("Clients can connect through this load balancer again.")};
     default: return {Words::tr("The service starts with its deployed configuration.")};
@@ -189,6 +186,9 @@ OperationForecast forecastOf(const ServiceOrder &order, const Project &project, 
         if (order.service == ServiceId::Patroni && secondWriters(status).contains(order.host))
             f.warn(
                 Words::tr("When it rejoins as a replica, the commits that only %1 has are discarded.").arg(order.host));
+        else if (order.service == ServiceId::Patroni && !status.leader.isEmpty() && status.leader != order.host)
+            f.warn(Words::tr("If %1 was the leader before a failover, the commits that only it has are discarded.")
+                       .arg(order.host));
         return f;
     }
     switch (order.service) {

@@ -1,10 +1,12 @@
 #include "ui/monitor/alerts/leader_news.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/journal/failover_loss.h"
 #include "ui/document/cluster_monitor.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
+#include <QJsonArray>
 
 #include <algorithm>
 
@@ -15,6 +17,33 @@ namespace {
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::LeaderNews)
 };
+
+/// Known once the old leader's member check has read its last WAL. Begins with a space; empty if nothing is known to be lost.
+QString lostTransactionsText(const ClusterMonitor &monitor, const QDateTime &since)
+{
+    const QJsonArray history = monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray());
+    const std::vector<ClusterEvent> losses = lossEvents(history, monitor.project().cluster, monitor.facts());
+    const bool hasLost =
+        std::ranges::any_of(losses, [&](const ClusterEvent &loss) { return loss.bad && loss.from >= since; });
+    return hasLost ? u' ' + Words::tr("Committed transactions were lost; Events lists them.") : QString();
+}
+
+/// %1 is the member.
+QString adviceForOldLeader(const ClusterMonitor &monitor, const QString &member)
+{
+    const Project &project = monitor.project();
+    const auto host = monitor.facts().constFind(member);
+    const bool isReached = host != monitor.facts().constEnd();
+    if (monitor.status().paused)
+        return isReached && !host->isListening(project.postgres.port)
+                   ? Words::tr("PostgreSQL on %1 is stopped. Resume automatic failover before you start it.")
+                   : Words::tr("The cluster is paused, so %1 does not demote itself. Make sure that it is stopped.");
+    if (!isReached)
+        return Words::tr("Start %1 again and it rejoins as a replica, or replace the host.");
+    return host->isListening(project.patroni.restPort)
+               ? Words::tr("%1 is back, but is not a healthy replica yet.")
+               : Words::tr("Patroni is not running on %1. Start it with Member > Start or stop services.");
+}
 
 } // namespace
 
@@ -34,18 +63,11 @@ LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
     const ClusterStatus &status = monitor.status();
     const auto old = std::ranges::find(status.members, change->from, &MemberStatus::name);
     if (status.leader != change->to || old == status.members.end() || (old->patroniAnswers && servesIn(old->state)))
-        return {event, {}};
+        return {event + lostTransactionsText(monitor, change->lastSeen), {}};
     const QString loss = change->wasSynchronous
                              ? Words::tr("%1 was a synchronous replica, so it has every synchronous commit.")
                              : Words::tr("Commits that had not reached %1 are lost.");
-    return {event,
-            loss.arg(change->to) + u' '
-                + (status.paused ? Words::tr("The cluster is paused, so %1 does not demote itself. Make sure that it "
-                                             "is stopped.")
-                   : old->patroniAnswers
-                       ? Words::tr("%1 is back, but is not a healthy replica yet.")
-                       : Words::tr("Start %1 again and it rejoins as a replica, or replace the host."))
-                      .arg(change->from),
+    return {event, loss.arg(change->to) + u' ' + adviceForOldLeader(monitor, change->from).arg(change->from),
             change->from};
 }
 

@@ -338,6 +338,10 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
         if (voter.name == host_)
             rows.push_back({tr("etcd"), voter.text});
     }
+    const std::vector<CertificateStatus> &certificates = monitor.status().certificates;
+    if (const auto first = std::ranges::find(certificates, host_, &CertificateStatus::host);
+        first != certificates.end())
+        versions.push_back({tr("Certificate"), tr("expires %1").arg(momentText(first->until))});
     if (seen.error)
         rows.push_back({tr("SSH"), seen.error->what});
     if (seen.facts) {

@@ -1,5 +1,6 @@
 #include "ui/monitor/maintenance/secrets_dialogs.h"
 
+#include "core/base/moment.h"
 #include "core/plan/rotation.h"
 #include "core/secrets/generate.h"
 #include "core/workflow/deploy/deploy_workflow.h"
@@ -123,6 +124,10 @@ void CertificatesDialog::describe(OperationPreview &preview)
 {
     if (preview.forecast)
         preview.forecast->warn(tr("The old certificates will be revoked"));
+    if (const std::vector<CertificateStatus> &all = workspace().monitor.status().certificates; !all.empty())
+        preview.facts.push_back(
+            {tr("First expiry"),
+             QStringLiteral("%1 (%2:%3)").arg(momentText(all.front().until), all.front().host, all.front().file)});
     DeploymentDialog::describe(preview);
 }
 

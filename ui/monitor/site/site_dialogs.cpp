@@ -134,9 +134,10 @@ void SiteRoleDialog::replan()
 OperationFrame::Texts UpdateSitesDialog::textsOf(const QString &own, const QString &peer, bool isFirstStep)
 {
     if (isFirstStep)
-        return {tr("Update the primary site"), sitePage, tr("&Update %1, then deploy %2").arg(peer, own),
-                tr("%1 must admit the hosts of %2 before they can copy its data. These are the changes to %1.")
-                    .arg(peer, own)};
+        return {
+            tr("Update the primary site"), sitePage, tr("&Update %1, then deploy %2").arg(peer, own),
+            tr("%1 must admit the hosts of %2 before they can copy its data. “What will happen” lists the steps on %1.")
+                .arg(peer, own)};
     return {tr("Update both sites"), sitePage, tr("&Deploy %1").arg(peer),
             tr("Each project gets the other site’s hosts, CA and repositories, and the standby gets the users and "
                "passwords of the primary site. This deploys the other site; deploy this one from Review.")};

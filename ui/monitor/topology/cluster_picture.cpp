@@ -123,7 +123,7 @@ EdgeKind edgeTo(const MemberView &member, const ClusterStatus &status)
 {
     if (status.leader.isEmpty() || !member.listed)
         return EdgeKind::Unknown;
-    if (!member.runs || member.ahead || member.takesWrites)
+    if (!member.runs || member.ahead || member.takesWrites || (member.patroniSilent && !member.lag))
         return EdgeKind::OutOfRotation;
     return member.synchronous ? EdgeKind::Synchronous : EdgeKind::Asynchronous;
 }

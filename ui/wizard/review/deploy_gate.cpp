@@ -228,9 +228,8 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
                                         "passwords on the PostgreSQL or Network page."),
                               {},
                               false});
-    std::stable_sort(gate.items.begin(), gate.items.end(), [](const GateItem &one, const GateItem &other) {
-        return std::pair{one.accepted, one.state} < std::pair{other.accepted, other.state};
-    });
+    std::stable_sort(gate.items.begin(), gate.items.end(),
+                     [](const GateItem &one, const GateItem &other) { return one.state < other.state; });
     gate.reason = closedBecause(workspace, gate);
     gate.open = gate.reason.isEmpty();
     if (gate.open)
