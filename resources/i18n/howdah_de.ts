@@ -3053,10 +3053,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Warten Sie, bis der Vorgang beendet ist.</translation>
     </message>
     <message>
-        <source>This can be an effect of the operation.</source>
-        <translation>Das kann eine Folge des Vorgangs sein.</translation>
-    </message>
-    <message>
         <source>Its data and backups are kept. If nobody decommissioned it, see Disaster recovery in the manual.</source>
         <translation>Seine Daten und Backups bleiben erhalten. Falls ihn niemand außer Betrieb genommen hat, lesen Sie „Disaster Recovery“ im Handbuch.</translation>
     </message>
@@ -3323,6 +3319,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>%1: %2 corrupt pages detected in database %3.</source>
         <translation>%1: %2 beschädigte Seiten in Datenbank %3 erkannt.</translation>
+    </message>
+    <message>
+        <source>The operation can also cause this kind of alert.</source>
+        <translation>Auch der Vorgang kann einen solchen Alarm auslösen.</translation>
     </message>
 </context>
 <context>

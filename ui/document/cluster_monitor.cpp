@@ -287,15 +287,18 @@ void ClusterMonitor::conclude()
     Q_EMIT changed();
 }
 
-/// The leader is polled less often than Patroni, so its list of replicas may predate a member's new state.
+/// The leader is polled less often than Patroni, so its list of replicas and its position may predate a member's new state.
 void ClusterMonitor::awaitLeadersView(const ClusterStatus &before, const QDateTime &when)
 {
     for (MemberStatus &member : status_.members) {
         const auto earlier = std::ranges::find(before.members, member.name, &MemberStatus::name);
-        if (judged_ && earlier != before.members.end() && earlier->state != member.state)
+        if (judged_ && earlier != before.members.end()
+            && (earlier->state != member.state || earlier->timeline != member.timeline))
             stateSince_.insert(member.name, when);
-        if (stateSince_.contains(member.name) && host(status_.leader).told < stateSince_.value(member.name))
+        if (stateSince_.contains(member.name) && host(status_.leader).told < stateSince_.value(member.name)) {
             member.cutOff = false;
+            member.ahead.reset();
+        }
     }
 }
 

@@ -123,7 +123,8 @@ void addOperation(const AlertInput &input, std::vector<Alert> &found)
         alert.isBrief = operation->isRunning && switchesOver && alert.kind == AlertKind::NoLeader
                         && alert.since.isValid() && alert.since.secsTo(input.now) < input.status.patroni.ttl;
         if (alert.isExpected)
-            alert.next = joinAdvice({AlertText::tr("This can be an effect of the operation."), adviceFor(*operation)});
+            alert.next =
+                joinAdvice({AlertText::tr("The operation can also cause this kind of alert."), adviceFor(*operation)});
     }
     const AlertLevel level = operation->isRunning                          ? AlertLevel::Notice
                              : operation->reach == OperationReach::Nothing ? AlertLevel::Warning

@@ -42,7 +42,9 @@ WITH relation AS MATERIALIZED (
             nullif(coalesce(value ->> 'autovacuum_vacuum_max_threshold', current_setting('autovacuum_vacuum_max_threshold', true))::float8, -1)
         )::bigint AS threshold,
         -- After a reset of the statistics, the counters omit the rows that the table already had.
-        vacuumed IS NULL AND analyzed IS NULL AND reltuples > pg_stat_get_tuples_inserted(oid) AS is_uncounted
+        -- A table that was never analyzed has no row count, but is then far larger than its counted rows can explain.
+        vacuumed IS NULL AND analyzed IS NULL AND CASE WHEN reltuples > 0 THEN reltuples > pg_stat_get_tuples_inserted(oid)
+            ELSE bytes > 1048576 + 65536 * (pg_stat_get_tuples_inserted(oid) + pg_stat_get_tuples_updated(oid)) END AS is_uncounted
     FROM heap LEFT JOIN option USING (oid)
 ), judged AS MATERIALIZED (
     -- A busy table is often above its threshold until autovacuum's next turn.
@@ -53,14 +55,14 @@ WITH relation AS MATERIALIZED (
     FROM tuned
 ), plain AS MATERIALIZED (
     SELECT owner AS oid, min(root) AS root, bool_or(relkind = 'p') AS is_partitioned, bool_or(relpersistence = 't') AS is_temporary, sum(bytes)::bigint AS bytes,
-        min(CASE WHEN is_uncounted THEN reltuples::bigint ELSE live END) FILTER (WHERE relkind IN ('r', 'm')
+        min(CASE WHEN is_uncounted THEN nullif(greatest(reltuples, 0), 0)::bigint ELSE live END) FILTER (WHERE relkind IN ('r', 'm')
             AND (reltuples >= 0 OR live > 0 OR bytes = 0 OR pg_stat_get_tuples_inserted(oid) > 0)) AS rows,
         min(dead) FILTER (WHERE oid = owner) AS dead, min(dead) FILTER (WHERE oid <> owner) AS toast_dead,
         min(threshold) FILTER (WHERE oid = owner AND relkind <> 'p') AS threshold,
         min(vacuumed) FILTER (WHERE oid = owner) AS vacuumed, min(analyzed) FILTER (WHERE oid = owner) AS analyzed,
         max(xid_age) AS xid_age, max(multixact_age) AS multixact_age, bool_or(is_behind) AS is_behind, bool_or(is_aged) AS is_aged,
         NOT bool_and(is_enabled) AS is_disabled,
-        bool_or(is_uncounted AND reltuples >= 1000 AND relkind IN ('r', 'm') AND oid >= 16384) AS is_uncounted,
+        bool_or(is_uncounted AND (reltuples >= 1000 OR reltuples <= 0) AND relkind IN ('r', 'm') AND oid >= 16384) AS is_uncounted,
         bool_or(oid IN (SELECT relid FROM pg_stat_progress_vacuum WHERE datname = current_database())) AS is_vacuuming
     FROM judged GROUP BY owner
 ), partitions AS (

@@ -45,8 +45,10 @@ ImpactBox::ImpactBox(QWidget *parent) : QFrame(parent), rows_(new FactGrid)
 void ImpactBox::setForecast(const OperationForecast &forecast, const std::vector<FactRow> &more)
 {
     isRed_ = losesCommits(forecast);
+    // A warning may name a loss that follows later, which this would seem to deny.
+    const QString noLoss = forecast.warnings.isEmpty() ? tr("No committed data is lost") : QString();
     std::vector<FactRow> rows{{tr("Downtime"), forecast.downtime.isEmpty() ? tr("None") : forecast.downtime},
-                              {tr("Data loss"), isRed_ ? lossesText(forecast, true) : tr("No committed data is lost")},
+                              {tr("Data loss"), isRed_ ? lossesText(forecast, true) : noLoss},
                               {isRed_ ? tr("Also lost") : tr("Lost"), lossesText(forecast, false)}};
     if (forecast.downtime.isEmpty() && forecast.peril.losses.empty() && forecast.sideLosses.empty())
         rows.clear();

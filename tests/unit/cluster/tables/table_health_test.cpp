@@ -171,6 +171,18 @@ TEST_F(TableHealthOfServers, ACrashMakesTheVerdictUnknownUntilAnalyze)
     EXPECT_TRUE(TemporaryPostgres::eventually([&] { return vacuumVerdict(read()).state == VacuumState::Behind; }));
 }
 
+TEST_F(TableHealthOfServers, ATableThatWasNeverAnalyzedIsUncountedAfterACrash)
+{
+    leader_->sql(
+        "CREATE TABLE orders AS SELECT generate_series(1, 50000) AS n; DELETE FROM orders WHERE n > 5000; CHECKPOINT");
+    leader_->crash();
+    leader_->start();
+    const TableHealth health = read();
+    EXPECT_TRUE(table(health, "public.orders").isUncounted);
+    EXPECT_FALSE(table(health, "public.orders").rows);
+    EXPECT_EQ(vacuumVerdict(health).state, VacuumState::Unknown);
+}
+
 TEST_F(TableHealthOfServers, AgeIncludesToastAndTemporaryTables)
 {
     leader_->sql("CREATE TABLE documents (body text); CREATE TABLE frozen (n int)");

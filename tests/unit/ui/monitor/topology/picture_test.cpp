@@ -88,6 +88,27 @@ TEST_F(Picture, AMemberThatHasJustRejoinedIsJudgedByTheLeadersNextPoll)
     }
 }
 
+TEST_F(Picture, AMemberOnANewTimelineHasNotDivergedBeforeTheLeadersNextPoll)
+{
+    sample_.host("pg1").live->replication = {{.name = "pg2", .state = "streaming"}};
+    sample_.host("pg1").clock = sample_.when;
+    LiveSample before = sample_;
+    before.member("pg3")["timeline"] = 1;
+    QJsonObject patroni = sample_.host("pg3").patroni.value_or(QJsonObject());
+    patroni.insert("xlog", QJsonObject{{"received_location", qint64{1} << 50}});
+    sample_.host("pg3").patroni = patroni;
+    std::vector<HostSample> samples = before.samples();
+    for (const Look look : {Look::Patroni, Look::Services}) {
+        sample_.when += 2000;
+        for (HostSample sample : sample_.samples()) {
+            sample.look = look;
+            samples.push_back(std::move(sample));
+        }
+        workspace_->monitor.replay(project_, samples);
+        EXPECT_EQ(workspace_->monitor.status().members[2].ahead.has_value(), look == Look::Services);
+    }
+}
+
 TEST_F(Picture, ASwitchoverIsAProblemOnlyIfItsOutageLasts)
 {
     sample_.host("pg3").operations.runs = {{project_.cluster, "switchover", {}, "ada@laptop", {}}};
