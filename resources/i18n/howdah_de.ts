@@ -22655,10 +22655,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Weisen Sie drei Hosts die Rolle etcd zu, z. B. den PostgreSQL-Hosts.</translation>
     </message>
     <message>
-        <source>only one etcd member: if its host fails, the cluster becomes read-only</source>
-        <translation>nur ein etcd-Mitglied: wenn sein Host ausfällt, ist der Cluster schreibgeschützt</translation>
-    </message>
-    <message>
         <source>Assign the etcd role to three hosts.</source>
         <translation>Weisen Sie drei Hosts die Rolle etcd zu.</translation>
     </message>
@@ -23878,6 +23874,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Use the lowercase name of a parameter that a session can set, such as statement_timeout.</source>
         <translation>Verwenden Sie den kleingeschriebenen Namen eines Parameters, den eine Sitzung setzen kann, etwa statement_timeout.</translation>
     </message>
+    <message>
+        <source>only one etcd member: if its host fails, the cluster accepts no writes</source>
+        <translation>nur ein etcd-Mitglied: Fällt sein Host aus, nimmt der Cluster keine Schreibzugriffe an</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -24599,6 +24599,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Click “Open Review” to see the disks and to deploy.</source>
         <translation>Öffnen Sie „Überprüfen“, um die Festplatten zu sehen und bereitzustellen.</translation>
     </message>
+    <message>
+        <source>PostgreSQL on every member that requires it, one at a time</source>
+        <translation>PostgreSQL auf jedem Mitglied, das es erfordert, nacheinander</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AuthorityDialog</name>
@@ -25309,6 +25313,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>host %1</source>
         <translation>Host %1</translation>
+    </message>
+    <message>
+        <source>the other site</source>
+        <translation>der andere Standort</translation>
     </message>
 </context>
 <context>
@@ -35308,12 +35316,12 @@ Nicht enthalten: %2.</translation>
         <translation>Diesen Standort überprüfen</translation>
     </message>
     <message>
-        <source>The project of %1 has changed, so review and deploy it afterwards.</source>
-        <translation>Das Projekt von %1 hat sich geändert. Überprüfen Sie es danach, und stellen Sie es bereit.</translation>
-    </message>
-    <message>
         <source>Dismiss</source>
         <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>The project of %1 has changed since its review, for example with settings from the primary site. Review and deploy it afterwards.</source>
+        <translation>Das Projekt von %1 hat sich seit der Überprüfung geändert, etwa durch Einstellungen des Primärstandorts. Überprüfen Sie es danach und stellen Sie es bereit.</translation>
     </message>
 </context>
 <context>
@@ -36053,6 +36061,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>%1 must admit the hosts of %2 before they can copy its data. “What will happen” lists the steps on %1.</source>
         <translation>%1 muss die Hosts von %2 zulassen, bevor sie seine Daten kopieren können. „Was geschehen wird“ nennt die Schritte auf %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Update %1, then review %2 again</source>
+        <translation>%1 &amp;aktualisieren, dann %2 erneut überprüfen</translation>
     </message>
 </context>
 <context>

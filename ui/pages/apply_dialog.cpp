@@ -139,7 +139,10 @@ void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate
         if (awaitsAcceptance(item))
             forecast.warnings << item.text;
     }
-    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')}, {tr("Restarts"), summary_.restarts.join(u'\n')}};
+    QStringList restarted = summary_.restarts;
+    if (restarts())
+        restarted << tr("PostgreSQL on every member that requires it, one at a time");
+    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')}, {tr("Restarts"), restarted.join(u'\n')}};
 }
 
 Run *ApplyDialog::start(ComparedPlan /*plan*/, const Consent &consent)

@@ -18,6 +18,8 @@ QString changeName(const QString &key)
     const QString item = key.mid(field.size() + 1).chopped(key.endsWith(u']') ? 1 : 0);
     if (key.startsWith(u"postgres.parameters."))
         return key.section(u'.', 2);
+    if (key.startsWith(u"peer_site."))
+        return ChangesBar::tr("the other site");
     if (field == u"postgres.users")
         return ChangesBar::tr("user %1").arg(item);
     if (field == u"postgres.databases")
@@ -121,12 +123,13 @@ void ChangesBar::refresh()
         undeployedSettings(workspace_.document.project(), *record,
                            monitor.facts().value(monitor.status().leader).patroniConfig.value_or(QJsonObject()));
     QStringList names;
-    for (const QString &key : keys.mid(0, named))
+    for (const QString &key : keys)
         names << changeName(key);
-    if (keys.size() > named)
-        names << QStringLiteral("…");
-    card_->setHeadline(tr("%n change(s) not deployed: %1", nullptr, static_cast<int>(keys.size()))
-                           .arg(names.join(QStringLiteral(", "))));
+    names.removeDuplicates();
+    const auto count = static_cast<int>(names.size());
+    if (count > named)
+        names = names.mid(0, named) << QStringLiteral("…");
+    card_->setHeadline(tr("%n change(s) not deployed: %1", nullptr, count).arg(names.join(QStringLiteral(", "))));
     setVisible(!keys.isEmpty());
 }
 

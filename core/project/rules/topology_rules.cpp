@@ -15,7 +15,7 @@ void checkVoters(std::size_t voters, Findings &findings)
                          Text::tr("Assign the etcd role to three hosts, such as the PostgreSQL hosts."));
     } else if (voters == 1) {
         findings.warning("etcd-voters", hostsField,
-                         Text::tr("only one etcd member: if its host fails, the cluster becomes read-only"),
+                         Text::tr("only one etcd member: if its host fails, the cluster accepts no writes"),
                          Text::tr("Assign the etcd role to three hosts."));
     } else if (voters > 7) {
         findings.problem(

@@ -73,6 +73,18 @@ def test_every_lost_transaction_is_listed_and_none_that_survived(pair):
     assert tables == {xid: ["app: rows"] for xid in lost} | {nested: ["app: other"], early: ["app: other"]}
 
 
+def test_a_report_that_a_power_failure_has_emptied_is_written_again(pair):
+    pair.promote()
+    pair.old.sql(INSERT, "app")
+    pair.old.stop("immediate")
+    (report,) = pair.reports()
+    (path,) = pathlib.Path(pair.wal.work).glob("final-*/report.json")
+    path.write_text("")
+    assert update_reports(pair.wal, None) == []
+    assert update_reports(pair.wal, lambda database, statement: pair.new.sql(statement, database)) == [report]
+    assert report.lost == 1
+
+
 def test_a_switchover_loses_nothing_and_keeps_no_wal(pair):
     pair.old.sql(INSERT * 5, "app")
     pair.old.stop()

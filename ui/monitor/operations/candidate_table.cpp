@@ -99,7 +99,7 @@ void CandidateTable::fit()
     resizeColumnsToContents();
     // Long names give way before verdicts do.
     setColumnWidth(CandidateModel::Name, std::clamp(columnWidth(CandidateModel::Name) + 8, 110, 210));
-    setColumnWidth(CandidateModel::Sample, std::min(columnWidth(CandidateModel::Sample) + 12, 130));
+    setColumnWidth(CandidateModel::Sample, std::min(columnWidth(CandidateModel::Sample) + 12, 190));
     int wanted = 2 * frameWidth();
     for (int column = 0; column < model_.columnCount(); ++column)
         wanted += column + 1 < model_.columnCount()

@@ -195,8 +195,12 @@ void UpdateSitesDialog::applyLink(const Result<LinkedSites> &linked)
     }
     peer_.project = linked->peer.project;
     preview(makeWorkflow()); // first, or the vault's next signal would link again
-    if (linked->own.project != workspace().document.project())
+    if (linked->own.project != workspace().document.project()) {
         workspace().recordInProject(windowTitle(), [&](Project &own) { own = linked->own.project; });
+        if (isFirstStep_) // the reviewed plan of this site is outdated now
+            actionButton()->setText(
+                tr("&Update %1, then review %2 again").arg(peer_.project.cluster, linked->own.project.cluster));
+    }
     if (const Secrets &secrets = linked->own.secrets; secrets != workspace().vault.secrets())
         workspace().vault.rewrite([secrets](Secrets stored) -> Result<Secrets> {
             stored.removeIf([](const Secrets::iterator &old) { return old.key().startsWith(secret_name::peerPrefix); });

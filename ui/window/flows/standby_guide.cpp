@@ -113,7 +113,8 @@ void StandbyGuide::showProgress()
                 .arg(update_->compared()->plan.steps.size()),
             (reviewed_ && !workspace_.hasChangedDesignSince(reviewed_->project)
                  ? tr("The deployment of %1 starts afterwards.")
-                 : tr("The project of %1 has changed, so review and deploy it afterwards."))
+                 : tr("The project of %1 has changed since its review, for example with settings from the primary "
+                      "site. Review and deploy it afterwards."))
                 .arg(own),
             tr("Show log"));
     } else if (reviewed_) {

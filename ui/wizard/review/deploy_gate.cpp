@@ -115,7 +115,7 @@ void addCheckWarnings(DeployGate &gate, const Workspace &workspace)
         gate.items.push_back(
             {State::Warning,
              names.isEmpty() ? sentence(project, warning.text) : QStringLiteral("%1: %2").arg(names, warning.text),
-             labeledHint(warning.hint),
+             joinAdvice({labeledHint(warning.hint), Words::tr("Found by the last check on the Hosts page.")}, u'\n'),
              {},
              false});
     }

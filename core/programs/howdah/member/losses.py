@@ -157,9 +157,10 @@ def update_reports(wal: Wal, query: Optional[Callable[[str, str], Any]]) -> List
         if query and copy and timeline == newest and query("postgres", IS_IN_CLUSTER):
             shutil.rmtree(directory)
             continue
-        if query and copy and fork and not os.path.exists(path):
-            replace_file(path, json.dumps(report_of(wal, directory, copy, fork, query)._asdict()))
-        report = Report(**json.loads(read(path))) if os.path.exists(path) else None
+        if query and copy and fork and not read(path):
+            replace_file(path, json.dumps(report_of(wal, directory, copy, fork, query)._asdict()), durable=True)
+        text = read(path)
+        report = Report(**json.loads(text)) if text else None
         is_expired = time.time() - os.path.getmtime(directory) > KEEP_WAL_SECONDS or is_space_short(directory, 0)
         if is_expired or report and not report.lost and not report.unknown:
             remove_segments(directory)

@@ -27,9 +27,13 @@ def read(path: str) -> str:
         return ""
 
 
-def replace_file(path: str, text: str) -> None:
+def replace_file(path: str, text: str, durable: bool = False) -> None:
+    """Unless it is durable, the file can be empty after a power failure."""
     with open(path + ".new", "w", encoding="utf-8") as file:
         file.write(text)
+        if durable:
+            file.flush()
+            os.fsync(file.fileno())
     os.rename(path + ".new", path)
 
 

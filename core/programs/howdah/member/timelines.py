@@ -63,7 +63,7 @@ class SharedHistories:
         def receive(name: str, path: str) -> bool:
             text = self.etcd.get(directory + name)
             if text:
-                replace_file(path, text)
+                replace_file(path, text, durable=True)
             return bool(text)
 
         missing = []
