@@ -93,8 +93,10 @@ TEST_F(Picture, AMemberOnANewTimelineHasNotDivergedBeforeTheLeadersNextPoll)
     sample_.host("pg1").live->replication = {{.name = "pg2", .state = "streaming"}};
     sample_.host("pg1").clock = sample_.when;
     LiveSample before = sample_;
-    before.member("pg3")["timeline"] = 1;
     QJsonObject patroni = sample_.host("pg3").patroni.value_or(QJsonObject());
+    patroni.insert("timeline", 6);
+    before.host("pg3").patroni = patroni;
+    patroni.insert("timeline", 7);
     patroni.insert("xlog", QJsonObject{{"received_location", qint64{1} << 50}});
     sample_.host("pg3").patroni = patroni;
     std::vector<HostSample> samples = before.samples();
