@@ -3324,6 +3324,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>The operation can also cause this kind of alert.</source>
         <translation>Auch der Vorgang kann einen solchen Alarm auslösen.</translation>
     </message>
+    <message>
+        <source>this host is the leader; if it is down, clients cannot write until etcd has quorum again</source>
+        <translation>dieser Host ist der Leader; ist er ausgefallen, können Clients erst wieder schreiben, wenn etcd ein Quorum hat</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>

@@ -5,7 +5,6 @@
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/held_election.h"
-#include "core/facts/postgres/other_servers.h"
 
 #include <algorithm>
 
@@ -40,8 +39,7 @@ QStringList lockedOut(const AlertInput &input)
 {
     QStringList members;
     for (const MemberStatus &member : input.status.members) {
-        if (!servesIn(member.state)
-            && !strangerOn(input.project.postgres.port, hostIn(input.facts, member.name)).isEmpty())
+        if (!servesIn(member.state) && !portRivalOn(input, member.name).isEmpty())
             members << member.name;
     }
     return members;

@@ -26,6 +26,9 @@ QString missedByClients(const AlertInput &input, const QString &host)
     if (input.status.leader == host && input.status.paused)
         return AlertText::tr("this host is the leader, and automatic failover is paused; if it is down, clients cannot "
                              "write until you resume or fail over");
+    if (input.status.leader == host && input.status.etcd.spare() < 0 && input.status.etcdVoters > 0)
+        return AlertText::tr(
+            "this host is the leader; if it is down, clients cannot write until etcd has quorum again");
     if (input.status.leader == host)
         return AlertText::
             tr("this host is the leader; if it is down, clients cannot write until a replica is promoted, within %1 s")

@@ -6,7 +6,6 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/member_report.h"
 #include "core/facts/postgres/lsn.h"
-#include "core/facts/postgres/other_servers.h"
 
 #include <algorithm>
 
@@ -167,7 +166,7 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         found.push_back(*unmounted);
         return;
     }
-    if (!servesIn(member.state) && !strangerOn(sight.input.project.postgres.port, facts).isEmpty())
+    if (!servesIn(member.state) && !portRivalOn(sight.input, member.name).isEmpty())
         return; // addServers() has the cause
     if (!member.isListed()) {
         addMissing(sight, member, found);

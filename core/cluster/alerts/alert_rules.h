@@ -30,6 +30,8 @@ struct AlertSight {
 
 /// "pg2 says: FATAL: …"; "" = the services there that do not serve say nothing of a failure.
 [[nodiscard]] QString lastWordsOf(const AlertInput &input, const QString &host);
+/// The other server that has PostgreSQL's port on this member; "" = none.
+[[nodiscard]] QString portRivalOn(const AlertInput &input, const QString &member);
 
 /// The level of the alert for a filesystem of which the share `used`, 0 to 1, is in use.
 [[nodiscard]] std::optional<AlertLevel> diskLevel(const Mount &mount, double used, const AlertLimits &limits);

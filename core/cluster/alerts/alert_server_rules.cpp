@@ -14,7 +14,7 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
     const std::vector<PackagedCluster> rivals = rivalsFor(port, facts);
     const bool isDebians =
         std::any_of(rivals.begin(), rivals.end(), [](const PackagedCluster &rival) { return rival.runs; });
-    const QString stranger = strangerOn(port, facts);
+    const QString stranger = portRivalOn(sight.input, member.name);
     if (!stranger.isEmpty() && !servesIn(member.state)) {
         found.push_back(alertOn(
             member.name, AlertKind::PortTaken, AlertLevel::Problem,
@@ -70,6 +70,17 @@ void addServers(const AlertSight &sight, std::vector<Alert> &found)
             continue;
         addBoot(sight.input.project, host, *facts, found);
     }
+}
+
+QString portRivalOn(const AlertInput &input, const QString &member)
+{
+    const HostFacts &facts = hostIn(input.facts, member);
+    const int port = input.project.postgres.port;
+    // On a failed disk, the member's own server cannot be recognized by its data directory.
+    const bool isOwn = std::ranges::any_of(facts.listeners, [&](const Listener &listener) {
+        return listener.port == port && listener.unit == input.project.patroniUnit();
+    });
+    return isOwn ? QString() : strangerOn(port, facts);
 }
 
 } // namespace howdah

@@ -70,7 +70,7 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
             return alert.kind == AlertKind::NoLeader || alert.kind == AlertKind::Paused
                    || alert.kind == AlertKind::MemberState;
         });
-    if (site.detached == u"withdrawn") // its members are stopped on purpose
+    if (site.detached == u"withdrawn" || site.detached == u"fenced") // its only next step is the rebuild
         std::erase_if(found, [](const Alert &alert) {
             return alert.kind == AlertKind::NoLeader || alert.kind == AlertKind::MemberMissing
                    || alert.kind == AlertKind::NotAtBoot;

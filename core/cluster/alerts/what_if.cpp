@@ -113,12 +113,15 @@ QString quorumSentence(const HostLoss &loss)
         .arg(loss.votersNeeded);
 }
 
-QString withoutQuorum(const HostLoss &loss, const QString &leader)
+QString withoutQuorum(const HostLoss &loss, const ClusterStatus &status)
 {
+    if (status.site && status.site->role == SiteRole::Standby && !loss.serviceGoesOn)
+        return Words::tr(
+            "this standby site loses its etcd quorum and its leader. Writes at the primary site continue.");
     return loss.serviceGoesOn
                ? Words::tr(
                      "%1 remains the leader as long as it can reach every member. %2, so failover is not possible.")
-                     .arg(leader, quorumSentence(loss))
+                     .arg(status.leader, quorumSentence(loss))
                : Words::tr("the cluster has no leader. %1, so Patroni demotes the leader and writes stop until quorum "
                            "is restored.")
                      .arg(quorumSentence(loss));
@@ -181,12 +184,7 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
     if (!quorum) {
         // In failsafe mode the leader asks every member that it knew, so the loss of one ends that.
         loss.serviceGoesOn = status.failsafeMode && !host->has(Role::Postgres) && !status.leader.isEmpty();
-        const bool isStandbySite = status.site && status.site->role == SiteRole::Standby;
-        loss.sentence =
-            ifDies
-            + (isStandbySite && !loss.serviceGoesOn ? Words::tr(
-                   "this standby site loses its etcd quorum and its leader. Writes at the primary site continue.")
-                                                    : withoutQuorum(loss, status.leader));
+        loss.sentence = ifDies + withoutQuorum(loss, status);
         return loss;
     }
     if (leads) {

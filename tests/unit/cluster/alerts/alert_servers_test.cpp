@@ -36,6 +36,19 @@ TEST(AlertServers, WhoHasThePortIsTheCauseOfWhatFollows)
     EXPECT_TRUE(nobody->next.startsWith("Deploy again"));
 }
 
+TEST(AlertServers, TheMembersOwnServerOnAFailedDiskIsNoRival)
+{
+    LiveCluster cluster;
+    HostFacts &host = cluster.facts["pg2"];
+    host.control.clear();
+    host.patroni = QJsonObject{{"state", "starting"}, {"role", "replica"}};
+    cluster.setList([](QJsonObject &member) { member["state"] = "starting"; });
+    host.listeners = {{"*", 5432, "postgres", 1, "/data1/unreadable", "other.service"}};
+    EXPECT_TRUE(cluster.alert(AlertKind::PortTaken));
+    host.listeners.front().unit = cluster.project.patroniUnit();
+    EXPECT_FALSE(cluster.alert(AlertKind::PortTaken));
+}
+
 TEST(AlertServers, WhoWillTakeThePortAtTheNextBootIsToldBefore)
 {
     LiveCluster cluster;
