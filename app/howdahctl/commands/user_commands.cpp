@@ -77,7 +77,7 @@ Result<> adopt(const Session &session, const std::vector<Unmanaged> &items)
             addToProject(project, item);
         for (const Finding &finding : validate(project)) {
             if (finding.severity == Severity::Problem)
-                return fail(ErrorKind::Usage, finding.text, finding.hint);
+                return fail(Error{ErrorKind::Usage, finding.text, finding.hint, {}});
         }
         return project;
     });
