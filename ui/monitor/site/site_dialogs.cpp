@@ -14,6 +14,7 @@
 #include <QDir>
 #include <QFormLayout>
 #include <QLineEdit>
+#include <QPushButton>
 
 namespace howdah::ui {
 

@@ -1,5 +1,6 @@
 #include "ui/wizard/network/endpoint_forms.h"
 
+#include "core/base/text_only.h"
 #include "core/platform/cloud.h"
 #include "core/project/availability/pool_size.h"
 #include "core/project/availability/virtual_ip.h"
@@ -140,7 +141,7 @@ std::optional<FieldMessage> cloudMessage(const Workspace &workspace)
     const std::optional<Error> refusal = facts != nullptr ? cloudRefusal(project, *facts) : std::nullopt;
     if (!refusal)
         return std::nullopt;
-    return FieldMessage{true, refusal->what, refusal->hint};
+    return FieldMessage{true, refusal->what, textOnly(refusal->hint)};
 }
 
 } // namespace howdah::ui
