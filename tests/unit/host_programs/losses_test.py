@@ -117,7 +117,7 @@ def test_a_full_disk_is_recorded_once_it_has_space(pair, monkeypatch):
         monkeypatch.setattr(final_wal, "postmaster_pid", lambda _: postmaster.pid)
         watch.follow(True)
     with monkeypatch.context() as full, pytest.raises(OSError):
-        full.setattr(final_wal, "replace_file", lambda *_, durable: pathlib.Path("/dev/full").write_text("x"))
+        full.setattr(final_wal, "replace_file", lambda *_: pathlib.Path("/dev/full").write_text("x"))
         watch.follow(False)
     (pair.old.data / "backup_label").touch()
     watch.follow(False)

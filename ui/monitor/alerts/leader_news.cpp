@@ -33,7 +33,8 @@ QString adviceForOldLeader(const ClusterMonitor &monitor, const QString &member)
 {
     const Project &project = monitor.project();
     const auto host = monitor.facts().constFind(member);
-    const bool isReached = host != monitor.facts().constEnd();
+    // A host always listens for SSH, so an empty list was not read, and does not show that a server is stopped.
+    const bool isReached = host != monitor.facts().constEnd() && !host->listeners.empty();
     if (monitor.status().paused)
         return isReached && !host->isListening(project.postgres.port)
                    ? Words::tr("PostgreSQL on %1 is stopped. Resume automatic failover before you start it.")

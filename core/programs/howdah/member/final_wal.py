@@ -80,7 +80,7 @@ def copy_final_wal(wal: Wal, timeline: int, run: float, lacked_space: bool = Fal
                 break
         if not failure and is_rewound(wal, timeline):
             failure = "space" if lacked_space else "rewound"
-        replace_file(directory + "/copy.json", json.dumps(FinalWal(run, failure)._asdict()), durable=True)
+        replace_file(directory + "/copy.json", json.dumps(FinalWal(run, failure)._asdict()))
 
 
 def has_orphans(data: str) -> bool:
