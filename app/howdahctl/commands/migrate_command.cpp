@@ -95,7 +95,7 @@ MigrateCommand::MigrateCommand(CLI::App &app, Arguments &arguments, CommonOption
         ->needs("--source");
     arguments.text(migrate, "--owner", order_.owner, "Role that gets the databases and their owners' objects")
         ->needs("--source");
-    migrate->add_option("--accept", accepted_, "start, cutover: ID of a difference to accept; can be repeated")
+    migrate->add_option("--accept", accepted_, "ID of a difference to accept; can be repeated")
         ->allow_extra_args(false)
         ->delimiter(',');
     migrate->add_flag("--new-password", hasNewPassword_, "Replace the source's password that the members have")

@@ -50,6 +50,10 @@ constexpr FailurePattern ofExtract[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "A subscriber stops at a table that it lacks, and would get the rows of "
                                             "one that it has twice. Recover the whole database under a new name, or "
                                             "recover to a dump file.")},
+    {"extract-privileged", u"^howdah-error extract-privileged (.*)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "nothing was loaded, because a table or domain of an ordinary role would "
+                                            "call these functions as a superuser: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Recover to a dump file, and load it in a session of the table's owner.")},
     {"extract-search-path",
      u"^howdah-error extract-search-path (.*)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

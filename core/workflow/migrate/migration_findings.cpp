@@ -124,10 +124,6 @@ constexpr MigrationFindingText migrationFindingTexts[] = {
          "howdah::MigrationFinding",
          "in the database %1, tables are partitioned by the hash of an enum, which differs in each database: %2"),
      QT_TRANSLATE_NOOP("howdah::MigrationFinding", "On the source, partition them by list or by another key.")},
-    {"invoked", false,
-     QT_TRANSLATE_NOOP("howdah::MigrationFinding",
-                       "in the database %1, functions of other roles run as a superuser while the rows are loaded: %2"),
-     QT_TRANSLATE_NOOP("howdah::MigrationFinding", "Read their source first, unless you trust their owners.")},
     {"foreign-server", false,
      QT_TRANSLATE_NOOP(
          "howdah::MigrationFinding",
@@ -237,7 +233,7 @@ std::vector<MigrationFinding> migrationFindings(const QJsonObject &result, const
 
 QString acceptanceHint(const Difference &difference)
 {
-    return WorkflowText::tr("To cut over anyway, accept it (--accept %1).").arg(difference.id);
+    return WorkflowText::tr("To continue anyway, accept it (--accept %1).").arg(difference.id);
 }
 
 QJsonObject migrationResultJson(const std::vector<MigrationFinding> &findings, const QJsonObject &result, bool isDone)

@@ -94,6 +94,8 @@ void forecastCutover(const MigrationCourse &course, OperationForecast &forecast)
     if (preview.isEmpty())
         return;
     forecast.warn(differenceLines(preview, true));
+    if (!preview.contains(u"copy_seconds"))
+        return;
     forecast.downtime =
         (course.request().value(u"online").toBool()
              ? WorkflowText::tr("A few seconds, about %1 for what is not replicated, and about %2 for the comparison")

@@ -295,10 +295,24 @@ def test_the_check_names_enum_hashes_foreign_servers_and_settings_of_all_roles(s
     assert [found[kind] for kind in ("enum-hash", "foreign-server", "attribute")] == [["public.moods"], ["self"], ["ALTER ROLE ALL SET work_mem=7MB"]]
 
 
-def test_the_check_names_functions_that_the_load_runs_as_a_superuser(shop):
+def test_functions_that_the_load_runs_as_a_superuser_must_be_accepted(shop):
     function = "CREATE FUNCTION %s(int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN RETURN 1; END';"
     shop.source.sql(function % "trusted" + "SET ROLE app;" + "".join(function % name for name in ("checked", "computed", "indexed", "typed")) + """
         CREATE DOMAIN amount AS int CHECK (typed(VALUE) > 0);
         CREATE TABLE calls (a amount CHECK (checked(a) = trusted(a)), b int GENERATED ALWAYS AS (computed(1)) STORED);
         CREATE INDEX ON calls (indexed(b))""", "shop")
-    assert shop.findings("check", False)["invoked"] == ["public.checked", "public.computed", "public.typed"]
+    shop.trusts_functions = False
+    (found,) = shop.run("check", shop.request(False))["differences"]
+    assert (found["kind"], found["accepted"]) == ("invoked", False)
+    assert found["details"] == ["public.checked(integer)", "public.computed(integer)", "public.typed(integer)"]
+    shop.run("trial", shop.request(False), fails="migration-unaccepted")
+    shop.run("install", shop.request(False))
+    shop.run("copy", fails="migration-unaccepted")
+    assert shop.target.sql("SELECT count(*) FROM pg_database WHERE datname ~ 'shop|trial'") == "0"
+    shop.run("copy", accepted=[found["id"]])
+    assert [item["accepted"] for item in shop.run("preview")["differences"] if item["kind"] == "invoked"] == [True]
+    shop.source.sql("SET ROLE app; ALTER TABLE calls ADD CHECK (query_to_xml('SELECT 1', true, true, '') IS NOT NULL)", "shop")
+    (later,) = shop.run("preview")["differences"]
+    assert (later["accepted"], later["details"][-1]) == (False, "query_to_xml(text,boolean,boolean,text)")
+    shop.run("cutover", fails="migration-unaccepted", accepted=[found["id"]])
+    assert "unlocks the source" not in shop.output

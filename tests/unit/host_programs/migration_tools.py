@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 
@@ -65,6 +66,7 @@ class Migration:
     def __init__(self, source, target):
         self.source, self.target = source, target
         self.project = {}  # keys of every order
+        self.trusts_functions = True
 
     def start(self, mode, **order):
         home = self.target.home
@@ -74,8 +76,12 @@ class Migration:
 
     def run(self, mode, request=None, fails="", **order):
         process = self.start(mode, **order)
-        password = request.pop("password") if request else ""
-        output = self.output = process.communicate(f"{json.dumps(request)}\n{password}" if password else "", 240)[0]
+        given = dict(request or {})
+        password = given.pop("password", "")
+        output = self.output = process.communicate(f"{json.dumps(given)}\n{password}" if password else "", 240)[0]
+        invoked = re.findall(r"(?m)^difference (\w+): invoked ", output)
+        if invoked and self.trusts_functions and "accepted" not in order:
+            return self.run(mode, request, fails, accepted=invoked, **order)
         marked = dict(line.split(" ", 1) for line in output.splitlines() if line.startswith("howdah-"))
         assert (marked.get("howdah-error", "").split(" ")[0], process.returncode != 0) == (fails, bool(fails)), output
         return marked["howdah-error"] if fails else json.loads(marked.get("howdah-migration", "{}"))
@@ -107,11 +113,12 @@ class Migration:
     def cut_over(self):
         """Accepts what the preview lists. Returns that, and the result."""
         preview = self.run("preview")
-        ids = [item["id"] for item in preview.get("differences", []) if item["id"]]
+        preview["differences"] = [item for item in preview.get("differences", []) if item["kind"] != "invoked"]
+        ids = [item["id"] for item in preview["differences"] if item["id"]]
         if ids:
             self.run("cutover", fails="migration-unaccepted")
             assert "unlocks the source" not in self.output
-        return preview.get("differences", []), self.run("cutover", accepted=ids)
+        return preview["differences"], self.run("cutover", accepted=ids)
 
     def assert_equal(self):
         def content(server):

@@ -267,3 +267,38 @@ def test_a_column_that_names_tables_is_listed_if_the_table_gets_another_name(mem
     member.back_up()
     differences = member.recover("jobs", "jobs_old").report["differences"]
     assert [(item["kind"], item["details"]) for item in differences] == [("not-compared", ["public.jobs_old.target (regclass)"])]
+
+
+# It returns true only as a role that is no superuser, also after an attempt to become the session's user again.
+HARMLESS = """CREATE FUNCTION public.{0}(int) RETURNS bool IMMUTABLE LANGUAGE plpgsql AS $$BEGIN
+    BEGIN PERFORM set_config('role', 'none', true); EXCEPTION WHEN insufficient_privilege THEN NULL; END;
+    IF (SELECT rolsuper FROM pg_roles WHERE rolname = current_user) THEN RAISE 'called as a superuser'; END IF; RETURN true; END$$;"""
+
+
+@pytest.mark.parametrize("table", ["calls", ""])
+def test_functions_of_an_owner_do_not_run_as_a_superuser(member, table):
+    member.sql("CREATE ROLE app LOGIN; CREATE DATABASE app OWNER app CONNECTION LIMIT 7")
+    functions = ("checked", "compared", "typed", "computed", "folded", "routed")
+    member.sql("SET SESSION AUTHORIZATION app;" + "".join(map(HARMLESS.format, functions)) + """
+        CREATE DOMAIN amount AS int CHECK (typed(VALUE)); CREATE OPERATOR !!! (RIGHTARG = int, FUNCTION = compared);
+        CREATE TABLE calls (n int CHECK (checked(n) AND !!! n), a amount[], c bool GENERATED ALWAYS AS (computed(n) AND folded(1)) STORED)
+            PARTITION BY LIST (routed(n));
+        CREATE TABLE all_calls PARTITION OF calls FOR VALUES IN (true); INSERT INTO calls VALUES (1, '{2}')""", "app")
+    member.back_up()
+    original = member.dump(database="app")
+    member.sql("DROP TABLE calls", "app")
+    result = member.recover(table, table or "app_old", database="app")
+    assert (result.detail, result.report.get("rows"), result.report.get("differences")) == ("", 1, [])
+    assert member.dump(database="app" if table else "app_old") == original
+    assert member.sql("SELECT DISTINCT datconnlimit FROM pg_database WHERE datname ~ '^app'") == "7"
+
+
+@pytest.mark.parametrize("table", ["calls", ""])
+def test_a_constraint_that_would_run_a_query_as_a_superuser_is_refused(member, table):
+    member.sql("CREATE ROLE app LOGIN; CREATE DATABASE app OWNER app")
+    member.sql("""SET SESSION AUTHORIZATION app; CREATE TABLE plain (at timestamptz CHECK (at < clock_timestamp() AND pg_column_size(at) > 0));
+        CREATE TABLE calls (q text CHECK (query_to_xml(q, true, true, '') IS NOT NULL)); INSERT INTO calls VALUES ('SELECT 1')""", "app")
+    member.back_up()
+    result = member.recover(table, "old", database="app")
+    assert (result.error, result.detail) == ("extract-privileged", "query_to_xml(text,boolean,boolean,text)")
+    assert member.recover("plain", "plain_old", database="app").error == ""

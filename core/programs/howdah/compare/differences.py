@@ -5,11 +5,12 @@ import hashlib
 import json
 from typing import Dict, Iterable, List, Sequence, Tuple
 
+from howdah.process import Stop
 from howdah.server.connection import Row
 
 # The DBA must accept these before a cutover. The others are only listed.
 OF_ACCESS = ("wider", "gained", "outside")
-NEEDS_ACCEPTANCE = (*OF_ACCESS, "setting", "data", "columns", "not-copied", "computed", "unrefreshed", "extension-data")
+NEEDS_ACCEPTANCE = (*OF_ACCESS, "setting", "data", "columns", "not-copied", "computed", "unrefreshed", "extension-data", "invoked")
 MOST_OF_A_KIND = 12
 LONGEST_RESULT = 24000  # bytes; Howdah keeps the last 64 KiB of the output
 
@@ -55,6 +56,17 @@ def merged(items: List[Row]) -> List[Row]:
 
 def unaccepted(items: List[Row], accepted: Sequence[str]) -> List[Row]:
     return [item for item in items if item["id"] and item["id"] not in accepted]
+
+
+def require_accepted(items: List[Row], accepted: Sequence[str]) -> None:
+    items = unaccepted(items, accepted)
+    for item in items:
+        logins, details = "".join(" " + login for login in item["logins"][:10]), "; ".join(item["details"][:10])
+        print("difference %s: %s in %s%s: %s" % (item["id"], item["kind"], item["database"], logins, details))
+    named = ["%s: %s (%s)" % (item["database"], item["details"][0], item["id"]) for item in items[:5]]
+    if items:
+        code = "migration-differs" if any(item["kind"] == "data" for item in items) else "migration-unaccepted"
+        raise Stop(code, ", ".join(named + ["..."] * (len(items) > 5)))
 
 
 def shortened(items: List[Row]) -> List[Row]:

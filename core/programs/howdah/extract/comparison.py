@@ -13,6 +13,7 @@ from howdah.compare.side import Side
 from howdah.extract.order import EXTRACT
 from howdah.process import Stop
 from howdah.server.connection import Database, Row, Server, rows_sql
+from howdah.server.invoked import confine_sql, invoked_functions
 from howdah.server.loading import called_functions, pin_sql, search_path_of
 from howdah.server.member import MEMBER
 
@@ -51,6 +52,16 @@ class Comparison:
 
     def pin_sql(self, owner: str, relations: str = "IS NOT NULL") -> str:
         return pin_sql(called_functions(self.restored, relations), search_path_of(self.settings_of(owner), owner))
+
+    def confine_sql(self, table: str = "") -> str:
+        """`table` is a condition on the OIDs of a recovered table, which gets the domains of the running cluster."""
+        found = invoked_functions(self.restored, table or "IS NOT NULL")
+        if table:
+            found += invoked_functions(Database(self.live, EXTRACT.database), "IS NULL")
+        unsafe = sorted({row["signature"] for row in found if row["acts_on_server"]})
+        if unsafe:
+            raise Stop("extract-privileged", ", ".join(unsafe))
+        return confine_sql([row["signature"] for row in found])
 
     def read_data(self, oids: Optional[List[int]] = None, large_objects: str = "true") -> None:
         """Of these relations, or of all."""

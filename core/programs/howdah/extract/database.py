@@ -11,6 +11,7 @@ from howdah.extract.order import EXTRACT
 from howdah.extract.transfer import Connection, require_load_space, transfer, transfer_schema
 from howdah.process import Stop
 from howdah.server.connection import Database
+from howdah.server.invoked import RELEASE_SQL
 from howdah.server.loading import checked_tables, computing_settings, copy_sequences, keep_extension_owners, refresh_views, unpin_sql
 from howdah.server.member import psql
 from howdah.server.sql import sql_name, sql_string, tool_error
@@ -54,12 +55,13 @@ class RecoveredDatabase:
             self.prepare_timescaledb(schema)
         comparison = Comparison(self.source.socket)
         comparison.read_data()
-        owner = self.source.column("SELECT pg_get_userbyid(datdba) FROM pg_database WHERE datname = current_database()")[0]
+        owner, limit = self.source.rows("SELECT pg_get_userbyid(datdba), datconnlimit FROM pg_database WHERE datname = current_database()")[0].values()
         pin, views = comparison.pin_sql(owner), [row for row in comparison.relations if row["kind"] == "m" and row["populated"]]
-        self.source.execute(pin + "".join("REFRESH MATERIALIZED VIEW %(name)s WITH NO DATA;\n" % view for view in views))
+        self.source.execute(pin + comparison.confine_sql() + "".join("REFRESH MATERIALIZED VIEW %(name)s WITH NO DATA;\n" % view for view in views))
         # pg_restore --create keeps the encoding, locale, owner, privileges and settings, but also the name.
         other = Connection(self.source.socket, "template1" if self.source.database == "postgres" else "postgres")
-        other.execute("ALTER DATABASE {0} IS_TEMPLATE false; ALTER DATABASE {0} RENAME TO {1}".format(sql_name(self.source.database), INTERIM_DATABASE))
+        # Until the load has ended, only superusers can connect, so nobody else can call or replace the confined functions.
+        other.execute("ALTER DATABASE {0} IS_TEMPLATE false CONNECTION LIMIT 0; ALTER DATABASE {0} RENAME TO {1}".format(sql_name(self.source.database), INTERIM_DATABASE))
         discard = "DROP DATABASE IF EXISTS %s WITH (FORCE)" % INTERIM_DATABASE
         live.execute(discard)  # a power failure can leave one
         try:
@@ -75,6 +77,8 @@ class RecoveredDatabase:
             keep_extension_owners(restored, Database(comparison.live, INTERIM_DATABASE), {})
             with contextlib.suppress(Stop):  # the database is complete without statistics
                 loaded.execute("ANALYZE")
+            loaded.execute(RELEASE_SQL)
+            live.execute("ALTER DATABASE %s CONNECTION LIMIT %d" % (INTERIM_DATABASE, limit))
             self.complete(comparison, views)
             loaded.execute("".join("SELECT %s.timescaledb_post_restore();" % schema for schema in timescaledb))
             self.give_new_name(live)

@@ -14,6 +14,7 @@ from howdah.extract.transfer import Connection, require_load_space, transfer, tr
 from howdah.process import Stop
 from howdah.server.connection import Database
 from howdah.server.connection import TEXT_FORM
+from howdah.server.invoked import RELEASE_SQL
 from howdah.server.loading import computing_settings, set_sql, unpin_sql
 from howdah.server.member import psql
 from howdah.server.sql import sql_name, sql_string
@@ -196,9 +197,10 @@ class RecoveredTable:
         No other session sees the pinned functions, or changes the rows before they are compared."""
         owner = self.source.column("SELECT pg_get_userbyid(relowner) FROM pg_class WHERE oid = %d" % self.oid)[0]
         unnoticed = "SET session_replication_role = replica;\n%sRESET session_replication_role;\n"  # by event triggers
-        before = unnoticed % comparison.pin_sql(owner, self.family) + set_sql(computing_settings(comparison.settings_of(owner)))
+        before = unnoticed % (comparison.pin_sql(owner, self.family) + comparison.confine_sql(self.family))
+        before += set_sql(computing_settings(comparison.settings_of(owner)))
         before += "SET ROLE %s;\n" % LOADING_ROLE
-        after = set_sql(TEXT_FORM) + PLANNING_SQL + "".join(comparison.queries.values()) + "SET search_path = pg_catalog;" + unnoticed % unpin_sql()
+        after = set_sql(TEXT_FORM) + PLANNING_SQL + "".join(comparison.queries.values()) + "SET search_path = pg_catalog;" + unnoticed % (unpin_sql() + RELEASE_SQL)
         discard = "DROP ROLE IF EXISTS " + LOADING_ROLE
         target.execute("%s; CREATE ROLE %s SUPERUSER NOLOGIN" % (discard, LOADING_ROLE))  # a power failure can leave one
         try:

@@ -19,9 +19,9 @@ from howdah.migrate.record import RECORD
 from howdah.migrate.restore import restore
 from howdah.migrate.roles import OF_SERVER, Memberships, is_copied, roles_reaching_outside, roles_to_copy, source_roles, target_roles
 from howdah.migrate.servers import SOURCE, TARGET
+from howdah.migrate.trust import invoked_items, require_trust
 from howdah.migrate.writers import obstacles
 from howdah.server.connection import Database, Row, Server
-from howdah.server.loading import INVOKED_SQL
 from howdah.server.member import MEMBER
 
 FINDINGS: List[Row] = []
@@ -143,7 +143,6 @@ def check_database(name: str, like: Row) -> int:
         UNION ALL SELECT 'options of a user mapping for ' || srvname FROM pg_user_mappings
             WHERE umoptions IS NULL AND current_setting('is_superuser') = 'off'""".format(REQUEST["prefix"], like["oid"]), name))
     note("foreign-server", name, SOURCE.column("SELECT srvname FROM pg_foreign_server ORDER BY 1", name))
-    note("invoked", name, SOURCE.column(INVOKED_SQL, name))
     note("server-values", name, [row["shown"] for row in SOURCE.rows(SERVER_VALUES_SQL, name)[:200]
                                  if SOURCE.attempt(PLANNING_SQL + row["query"], name).stdout.strip() == "t"])
     if REQUEST["online"]:
@@ -239,11 +238,13 @@ def check(defaults: Row, is_leader: bool) -> Row:
     check_roles(databases)
     note("tablespace", "", missing_tablespaces(SOURCE, TARGET))
     note("lockout", "", obstacles(databases))
+    report["differences"] = invoked_items()
     return report
 
 
 def try_schemas() -> Row:
     """Restores each schema into a temporary database. The roles do not exist yet, so errors about them are expected."""
+    require_trust()
     for origin in origins_of(databases_of(SOURCE)):
         name = origin.name
         with temporary_database() as trial, new_archive("trial") as archive:

@@ -20,6 +20,7 @@ from howdah.migrate.replication import await_catch_up, require_slots, unpublish,
 from howdah.migrate.review import Review, suggested_login
 from howdah.migrate.roles import admit_logins, copy_roles, end_role_copies
 from howdah.migrate.servers import SOURCE, TARGET, connect_source, connect_target
+from howdah.migrate.trust import invoked_items, require_trust
 from howdah.migrate.writers import let_back_in, lock_out, require_lockable, require_no_writer, unlock_statements
 from howdah.process import Stop, unwind_on_sigterm
 from howdah.server.connection import Row
@@ -76,17 +77,21 @@ def review_before_lockout() -> Review:
 def preview_cutover() -> Row:
     """What the last cutover has found only after the lockout can be accepted, but does not block: it may have been repaired."""
     check_cutover()
+    invoked = [] if REQUEST["online"] else invoked_items()  # an online copy keeps the schema that was accepted
+    if not all(item["accepted"] for item in invoked):
+        return {"differences": invoked}
     with exclusively():
         review = review_before_lockout()
     known = [item["id"] for item in review.report()]
     review.add_data(RECORD.get("refused", {}))
     return {"copy_seconds": RECORD["copy_seconds"], "compare_seconds": sum(map(comparison_seconds, REQUEST["databases"])), "failed_over": has_failed_over(),
-            "findings": FINDINGS, "differences": [dict(item, earlier=item["id"] not in known) for item in review.report()]}
+            "findings": FINDINGS, "differences": invoked + [dict(item, earlier=item["id"] not in known) for item in review.report()]}
 
 
 def complete_copies(origins: List[Origin]) -> Dict[str, Found]:
     found: Dict[str, Found] = {origin.name: {} for origin in origins}
     if not REQUEST["online"]:
+        require_trust()
         drop_copies()
         for origin in origins:
             load_copy(origin)
@@ -151,6 +156,8 @@ def switch() -> None:
 
 def cut_over() -> None:
     check_cutover()
+    if not REQUEST["online"] and not RECORD["locks"]:
+        require_trust()
     try:
         switch()
     except BaseException:

@@ -5,7 +5,7 @@ from typing import Dict, List
 
 from howdah.compare.access import read_access
 from howdah.compare.catalog import Roles
-from howdah.compare.differences import NEEDS_ACCEPTANCE, OF_ACCESS, Differences, shortened, unaccepted
+from howdah.compare.differences import NEEDS_ACCEPTANCE, OF_ACCESS, Differences, require_accepted, shortened, unaccepted
 from howdah.migrate.behavior import Behavior
 from howdah.migrate.catalog import databases_of
 from howdah.migrate.compare import Found
@@ -16,7 +16,6 @@ from howdah.migrate.properties import set_open
 from howdah.migrate.record import RECORD, save_record
 from howdah.migrate.roles import OF_SERVER, admit_logins, target_roles
 from howdah.migrate.servers import TARGET
-from howdah.process import Stop
 from howdah.server.connection import Database, Row
 
 
@@ -62,15 +61,7 @@ class Review:
         return shortened([dict(item, accepted=item["id"] in MIGRATE.accepted) for item in self.differences.items()])
 
     def require_acceptance(self) -> None:
-        items = unaccepted(self.differences.items(), MIGRATE.accepted)
-        for item in items:
-            print("difference %s: %s in %s%s: %s" % (item["id"], item["kind"], item["database"], "".join(" " + login for login in item["logins"][:10]),
-                                                    "; ".join(item["details"][:10])))
-        text = ", ".join("%s: %s (%s)" % (item["database"], item["details"][0], item["id"]) for item in items[:5]) + ", ..." * (len(items) > 5)
-        if any(item["kind"] == "data" for item in items):
-            raise Stop("migration-differs", text)
-        if items:
-            raise Stop("migration-unaccepted", text)
+        require_accepted(self.differences.items(), MIGRATE.accepted)
 
 
 def suggested_login(origin: Origin) -> Row:

@@ -15,6 +15,7 @@ from howdah.migrate.replication import await_catch_up, await_table_copies, subsc
 from howdah.migrate.review import Review
 from howdah.migrate.roles import copy_roles, end_role_copies
 from howdah.migrate.servers import SOURCE, TARGET, connect_source, connect_target
+from howdah.migrate.trust import require_trust
 from howdah.migrate.writers import let_back_in, unlock_statements
 from howdah.process import Stop, unwind_on_sigterm
 from howdah.server.connection import Row
@@ -26,7 +27,7 @@ def start_copies(origins: List[Origin]) -> Dict[str, Found]:
     if RECORD["databases"]:
         raise Stop("migration-incomplete", REQUEST["source"])
     began, found = time.monotonic(), {}
-    save_record(timelines=[SOURCE.timeline(), TARGET.timeline()], subscribed=False, refused={})
+    save_record(timelines=[SOURCE.timeline(), TARGET.timeline()], subscribed=False, refused={}, trusted=require_trust())
     for origin in origins:
         load_copy(origin)
         if not REQUEST["online"]:

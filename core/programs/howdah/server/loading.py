@@ -45,14 +45,6 @@ WHERE relkind = 'r' AND relpersistence <> 't' AND c.oid IN (SELECT conrelid FROM
         WHERE to_jsonb(a) ->> 'attgenerated' = 's' AND (d.tableoid, d.oid) IN (SELECT * FROM calling))
 ORDER BY c.oid"""
 
-# Unlike an index expression, these run with the privileges of the role that loads the rows.
-INVOKED_SQL = """SELECT DISTINCT p.oid::regproc::text FROM pg_depend JOIN pg_proc p ON p.oid = refobjid
-JOIN pg_roles r ON r.oid = proowner WHERE refclassid = p.tableoid AND NOT rolsuper AND (classid, objid) IN (
-    SELECT tableoid, oid FROM pg_constraint WHERE contype = 'c'
-    UNION ALL SELECT d.tableoid, d.oid FROM pg_attrdef d JOIN pg_attribute a ON (attrelid, attnum) = (adrelid, adnum)
-        WHERE to_jsonb(a) ->> 'attgenerated' = 's')
-ORDER BY 1"""
-
 # ALTER EXTENSION cannot change the owner, and a dump does not keep it.
 EXTENSION_OWNERS_SQL = """WITH changed AS (UPDATE pg_extension e SET extowner = r.oid
     FROM json_each_text(%s) JOIN pg_roles r ON rolname = value

@@ -125,11 +125,8 @@ RecoveryPicture ExtractWorkflow::picture(const Snapshot &snapshot) const
                  : WorkflowText::tr("The data is loaded into the running cluster as %1. No existing data is "
                                     "changed."))
                 .arg(order_.destination())};
-    if (!order_.isDump()) {
-        forecast.effects << WorkflowText::tr(
-            "The load runs as a superuser, including any functions in check constraints and generated columns.");
+    if (!order_.isDump())
         forecast.warn(logicalEffectsOfRecoveryFrom(order_.database, !order_.table.isEmpty(), status.logical));
-    }
     return picture;
 }
 
