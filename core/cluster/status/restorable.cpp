@@ -38,15 +38,28 @@ void cutAtGaps(Restorable &found, const std::vector<BackupStatus> &backups, cons
     }
 }
 
+/// Segments that are archived late end before the oldest one that still waits.
+void extendTo(Restorable &found, qint64 archivedAt, const std::optional<LivePostgres> &leader)
+{
+    if (leader && leader->waitingSince > 0)
+        archivedAt = std::min(archivedAt, leader->waitingSince);
+    if (found.since.isValid() && archivedAt > 0)
+        found.until = std::max(found.until, QDateTime::fromSecsSinceEpoch(archivedAt, Qt::UTC));
+}
+
 /// With two repositories, the one that reaches further counts.
-Restorable withGaps(const Restorable &whole, const ClusterStatus &status, const HealthFacts &health)
+Restorable withGaps(const Restorable &whole, const ClusterStatus &status, const HealthFacts &health,
+                    const std::optional<LivePostgres> &leader)
 {
     std::optional<Restorable> best;
     for (const int number : {1, 2}) {
         std::vector<BackupStatus> backups = status.backups;
         std::erase_if(backups, [number](const BackupStatus &backup) { return backup.repository != number; });
         Restorable one = whole;
-        cutAtGaps(one, backups, (number == 2 ? health.secondArchive : health.archive).gaps);
+        const ArchiveCheck &archive = number == 2 ? health.secondArchive : health.archive;
+        // pg_stat_archiver is empty after a promotion or a crash, until the next segment is archived.
+        extendTo(one, archive.archivedAt, leader);
+        cutAtGaps(one, backups, archive.gaps);
         if (!backups.empty() && (!best || one.until > best->until))
             best = one;
     }
@@ -87,11 +100,10 @@ Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts)
             continue;
         found.waitsFor = host.live->failedWal;
         found.archiving = host.live->failedWal.isEmpty();
-        if (found.since.isValid() && host.live->archivedAt > 0)
-            found.until = std::max(found.until, QDateTime::fromSecsSinceEpoch(host.live->archivedAt, Qt::UTC));
+        extendTo(found, host.live->archivedAt, host.live);
     }
-    const std::optional<HealthFacts> &health = hostIn(facts, status.leader).health;
-    return health && found.since.isValid() ? withGaps(found, status, *health) : found;
+    const HostFacts &leader = hostIn(facts, status.leader);
+    return leader.health && found.since.isValid() ? withGaps(found, status, *leader.health, leader.live) : found;
 }
 
 QJsonArray recoverableJson(const ClusterStatus &status, const ClusterFacts &facts)

@@ -109,6 +109,7 @@ void findGaps(const CheckOutput &listing, const ExpectedWal &expected, const Tim
             check.gaps.push_back({name, name, previous});
         check.gaps.back().last = name;
     }
+    check.archivedAt = previous;
 }
 
 } // namespace

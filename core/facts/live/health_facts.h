@@ -104,6 +104,7 @@ struct ArchiveCheck {
     bool partial = false;           ///< the request limit left older directories unlisted
     QString fault;                  ///< why the check did not complete
     std::vector<MissingWal> gaps{}; ///< oldest first; also before the newest backup, as far as that WAL was listed
+    qint64 archivedAt = 0; ///< when the newest segment was archived on time, in seconds since the epoch; 0 = unknown
 };
 
 /// The files in the newest backup's manifest, including those stored in the backups that it depends on.

@@ -20,6 +20,19 @@ TEST(Restorable, WithoutABackupWalLeadsNowhere)
     EXPECT_FALSE(found.until.isValid());
 }
 
+TEST(Restorable, TheEndSurvivesAFailoverAndDoesNotPassWalThatWaits)
+{
+    LiveCluster cluster;
+    HostFacts &leader = cluster.facts["pg1"];
+    const qint64 now = cluster.now.toSecsSinceEpoch();
+    leader.live.value().archivedAt = 0;
+    leader.health.emplace().archive.archivedAt = now - 20;
+    EXPECT_EQ(restorable(cluster.status(), cluster.facts).until, cluster.now.addSecs(-20));
+    leader.live.value().archivedAt = now;
+    leader.live.value().waitingSince = now - 3600;
+    EXPECT_EQ(restorable(cluster.status(), cluster.facts).until, cluster.now.addSecs(-3600));
+}
+
 TEST(Restorable, FromTheEndOfTheOldestBackupToTheNewestWal)
 {
     LiveCluster cluster;

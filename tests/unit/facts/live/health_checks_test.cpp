@@ -111,6 +111,7 @@ TEST_F(RepositoryCheck, ACompleteRepositoryAcrossAFailoverHasNoFinding)
     EXPECT_EQ((health.archive.fault + health.backup.fault).toStdString(), "");
     EXPECT_EQ((health.archive.missing.first + health.backup.missing.first).toStdString(), "");
     EXPECT_EQ(health.archive.newestTimeline, 2);
+    EXPECT_GE(health.archive.archivedAt, QFileInfo(folder_.filePath(segment(2, 8))).lastModified().toSecsSinceEpoch());
     EXPECT_FALSE(health.archive.backupDiverged || health.archive.partial);
 }
 
