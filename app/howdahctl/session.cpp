@@ -22,7 +22,8 @@ Result<> requireValid(const Project &project, const QString &fileName, Purpose p
     for (const Finding &finding : validate(project)) {
         if (isInTheWay(finding, purpose))
             problems << describe(finding);
-        else if (tellWarnings || finding.severity == Severity::Problem)
+        else if (finding.severity == Severity::Problem
+                 || (tellWarnings && !project.acceptedWarnings.contains(finding.rule)))
             tell(describe(finding));
     }
     if (problems.isEmpty())

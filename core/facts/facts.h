@@ -239,6 +239,7 @@ struct HostFacts {
     QMap<int, PoolerFact> poolers{};               ///< by port; of those in FactRequest::poolers that answered
     QStringList closedServers{};                   ///< in HAProxy's file, those that take no connection from here
     QMap<QString, QString> lastWords{}; ///< unit → what its log says last of a failure; of those that do not listen
+    bool isRewinding = false; ///< pg_rewind, or the crash recovery before it, is running in the data directory
     // Of a FactRequest::recovery alone. Where a data directory is not there, `control` and `wal` have what a restore has renamed it to.
     QMap<QString, WalFact> wal; ///< by data directory
     QStringList recovering;     ///< data directories with restored data that were not opened yet

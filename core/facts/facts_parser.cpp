@@ -178,6 +178,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
         facts.closedServers << text(server);
     for (const char *service : {"last-words-etcd", "last-words-patroni"})
         facts.lastWords.insert(parseLastWords(sections.body(service)));
+    facts.isRewinding = !lines(sections.body("rewinding")).isEmpty();
 
     Result<QMap<QString, ControlData>> control = parseControlData(sections.body("control"));
     if (!control)

@@ -3328,6 +3328,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>this host is the leader; if it is down, clients cannot write until etcd has quorum again</source>
         <translation>dieser Host ist der Leader; ist er ausgefallen, können Clients erst wieder schreiben, wenn etcd ein Quorum hat</translation>
     </message>
+    <message>
+        <source>the server is overloaded or hangs; Patroni does not detect that, because it reuses an existing connection</source>
+        <translation>der Server ist überlastet oder hängt; Patroni erkennt das nicht, weil es eine bestehende Verbindung weiterverwendet</translation>
+    </message>
+    <message>
+        <source>Patroni is rewinding the data of %1.</source>
+        <translation>Patroni spult die Daten von %1 zurück.</translation>
+    </message>
+    <message>
+        <source>a former leader needs pg_rewind before it can follow the new one</source>
+        <translation>ein früherer Leader benötigt pg_rewind, bevor er dem neuen folgen kann</translation>
+    </message>
+    <message>
+        <source>Wait. Do not stop Patroni there: an interrupted pg_rewind leaves unusable data.</source>
+        <translation>Warten Sie. Stoppen Sie Patroni dort nicht: Ein unterbrochenes pg_rewind hinterlässt unbrauchbare Daten.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -6135,6 +6151,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>With an access key, run %3 to find the cause. With an instance role, check the role&apos;s policy, the bucket policy and the host&apos;s clock.</source>
         <translation>Mit einem Zugriffsschlüssel finden Sie die Ursache mit %3. Mit einer Instanzrolle prüfen Sie die Richtlinie der Rolle, die Bucket-Richtlinie und die Uhr des Hosts.</translation>
     </message>
+    <message>
+        <source>nothing was loaded, because a table or domain of an ordinary role would call these functions as a superuser: %1</source>
+        <translation>es wurde nichts geladen, weil eine Tabelle oder Domäne einer gewöhnlichen Rolle diese Funktionen als Superuser aufrufen würde: %1</translation>
+    </message>
+    <message>
+        <source>Recover to a dump file, and load it in a session of the table&apos;s owner.</source>
+        <translation>Stellen Sie in eine Dump-Datei wieder her, und laden Sie diese in einer Sitzung des Tabelleneigentümers.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Difference</name>
@@ -6253,6 +6277,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>If an application relies on one, repeat its statement in the copy.</source>
         <translation>Wenn eine Anwendung darauf angewiesen ist, wiederholen Sie die jeweilige Anweisung in der Kopie.</translation>
+    </message>
+    <message>
+        <source>In %1, tables or domains of other roles call functions that the load runs as a superuser: %2.</source>
+        <translation>In %1 rufen Tabellen oder Domänen anderer Rollen Funktionen auf, die beim Laden als Superuser laufen: %2.</translation>
+    </message>
+    <message>
+        <source>Read their definitions first, unless you trust their owners.</source>
+        <translation>Lesen Sie zuerst ihre Definitionen, sofern Sie ihren Eigentümern nicht vertrauen.</translation>
     </message>
 </context>
 <context>
@@ -8552,14 +8584,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>If one points to the source, change it in the copy with ALTER SERVER.</source>
         <translation>Wenn einer auf die Quelle zeigt, ändern Sie ihn in der Kopie mit ALTER SERVER.</translation>
     </message>
-    <message>
-        <source>in the database %1, functions of other roles run as a superuser while the rows are loaded: %2</source>
-        <translation>in der Datenbank %1 laufen Funktionen anderer Rollen beim Laden der Zeilen als Superuser: %2</translation>
-    </message>
-    <message>
-        <source>Read their source first, unless you trust their owners.</source>
-        <translation>Lesen Sie zuerst ihren Quelltext, sofern Sie ihren Eigentümern nicht vertrauen.</translation>
-    </message>
 </context>
 <context>
     <name>howdah::MigrationStatus</name>
@@ -10509,10 +10533,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Diese logischen Replikations-Slots werden zurückgehalten: %1. Setzen Sie ihre Konsumenten zurück und geben Sie die Slots dann mit %2 frei.</translation>
     </message>
     <message>
-        <source>Writes stop for about 2 to %1 s</source>
-        <translation>Etwa 2 bis %1 s lang keine Schreibzugriffe</translation>
-    </message>
-    <message>
         <source>Writes resume a few seconds after you confirm</source>
         <translation>Schreibzugriffe sind wenige Sekunden nach Ihrer Bestätigung wieder möglich</translation>
     </message>
@@ -10636,6 +10656,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>If %1 was the leader before a failover, the commits that only it has are discarded.</source>
         <translation>War %1 vor einem Failover der Leader, werden die Commits verworfen, die nur dieses Mitglied hat.</translation>
     </message>
+    <message>
+        <source>Writes stop for about 2 to %1 s, or longer under heavy load</source>
+        <translation>Schreibzugriffe stoppen für etwa 2 bis %1 s, unter hoher Last länger</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -10698,10 +10722,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>removes a rule from pg_hba.conf: %1</source>
         <translation>entfernt eine Regel aus pg_hba.conf: %1</translation>
-    </message>
-    <message>
-        <source>to keep the rule, add it to postgres.hba in the project</source>
-        <translation>um die Regel zu behalten, tragen Sie sie im Projekt in postgres.hba ein</translation>
     </message>
     <message>
         <source>Create missing Patroni roles</source>
@@ -13536,6 +13556,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Remove %1 from Patroni&apos;s configuration</source>
         <translation>%1 aus der Konfiguration von Patroni entfernen</translation>
+    </message>
+    <message>
+        <source>if a client still needs the rule, add it to postgres.hba in the project</source>
+        <translation>falls ein Client die Regel noch benötigt, tragen Sie sie im Projekt unter postgres.hba ein</translation>
     </message>
 </context>
 <context>
@@ -21736,10 +21760,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>die Beförderung von %1 ist zurückgenommen, und die Verbindung kann wiederhergestellt werden</translation>
     </message>
     <message>
-        <source>To cut over anyway, accept it (--accept %1).</source>
-        <translation>Um trotzdem umzuschalten, akzeptieren Sie den Unterschied (--accept %1).</translation>
-    </message>
-    <message>
         <source>Accepted: %1</source>
         <translation>Akzeptiert: %1</translation>
     </message>
@@ -21880,10 +21900,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Um %1 neu anzulegen, führen Sie aus:</translation>
     </message>
     <message>
-        <source>The load runs as a superuser, including any functions in check constraints and generated columns.</source>
-        <translation>Das Laden läuft als Superuser, einschließlich der Funktionen in Check-Constraints und generierten Spalten.</translation>
-    </message>
-    <message>
         <source>Patroni gave no definite answer, but the cluster shows the result.</source>
         <translation>Patroni hat nicht eindeutig geantwortet, aber der Cluster zeigt das Ergebnis.</translation>
     </message>
@@ -21894,6 +21910,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>As an exception, etcd stays: %1 remains an etcd member.</source>
         <translation>Nur etcd bleibt: %1 ist weiterhin etcd-Mitglied.</translation>
+    </message>
+    <message>
+        <source>To continue anyway, accept it (--accept %1).</source>
+        <translation>Um trotzdem fortzufahren, akzeptieren Sie das (--accept %1).</translation>
+    </message>
+    <message>
+        <source>Patroni is rewinding the data of %1</source>
+        <translation>Patroni spult die Daten von %1 zurück</translation>
     </message>
 </context>
 <context>
@@ -23936,6 +23960,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 (%2): unknown</source>
         <translation>%1 (%2): unbekannt</translation>
+    </message>
+    <message>
+        <source>As the cluster is now, but with the client networks of the project.</source>
+        <translation>So wie der Cluster jetzt ist, aber mit den Client-Netzen des Projekts.</translation>
     </message>
 </context>
 <context>

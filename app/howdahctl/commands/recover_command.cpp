@@ -68,8 +68,9 @@ void showOutcome(const CommonOptions &common, const std::optional<RecoveryResult
     else if (!common.json && !outcome.error)
         print(outcome.summary);
     if (!outcome.error && result && !result->after.isHealthy())
-        tell(QStringLiteral("howdahctl: the cluster is up but degraded; see howdahctl status. Run recover again when "
-                            "the missing hosts are reachable"));
+        tell(QStringLiteral(
+            "howdahctl: the cluster is up but degraded; see howdahctl status. Run recover again when "
+            "the missing hosts are reachable. To replace hosts that are lost, see howdahctl manual recovery"));
 }
 
 int runRecovery(const CommonOptions &common, const std::optional<RestoreOrder> &order)

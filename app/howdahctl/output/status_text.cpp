@@ -56,6 +56,8 @@ QString etcdLine(const EtcdStatus &etcd)
                        .arg(etcd.healthy())
                        .arg(etcd.voters.size())
                        .arg(etcd.needed());
+    if (const auto running = std::ranges::count_if(etcd.voters, &EtcdVoterStatus::answers); running > etcd.healthy())
+        text += QStringLiteral(", %1 running").arg(running);
     if (etcd.isFull())
         text += QStringLiteral(", out of space");
     text += etcd.spare() < 0 ? QStringLiteral(": quorum lost") : QStringLiteral(": can lose %1 more").arg(etcd.spare());

@@ -42,9 +42,9 @@ void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vec
         found.push_back(alertOn(
             member.name, AlertKind::NoConnections, AlertLevel::Problem,
             AlertText::tr("%1 is not accepting new connections: %2.").arg(member.name, fault.reason),
-            member.isStalled
-                ? QString()
-                : AlertText::tr("Patroni does not detect the failure because it reuses an existing connection"),
+            member.isStalled ? QString()
+                             : AlertText::tr("the server is overloaded or hangs; Patroni does not detect that, because "
+                                             "it reuses an existing connection"),
             leads ? AlertText::tr("Check the load, memory and disks on %1. If the problem persists, power off the host "
                                   "to trigger a failover.")
                         .arg(member.name)

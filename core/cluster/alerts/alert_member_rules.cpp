@@ -137,6 +137,12 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
 
 Alert stateAlert(const AlertInput &input, const MemberStatus &member)
 {
+    if (hostIn(input.facts, member.name).isRewinding)
+        return alertOn(
+            member.name, AlertKind::MemberState, AlertLevel::Warning,
+            AlertText::tr("Patroni is rewinding the data of %1.").arg(member.name),
+            AlertText::tr("a former leader needs pg_rewind before it can follow the new one"),
+            AlertText::tr("Wait. Do not stop Patroni there: an interrupted pg_rewind leaves unusable data."));
     const bool isIdle = waitsForTheNextWrite(input.facts, member, input.status.leader);
     if (const std::optional<Alert> explained = explainedOutage(input, member); explained && !isIdle)
         return *explained;

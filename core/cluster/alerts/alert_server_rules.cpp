@@ -74,13 +74,7 @@ void addServers(const AlertSight &sight, std::vector<Alert> &found)
 
 QString portRivalOn(const AlertInput &input, const QString &member)
 {
-    const HostFacts &facts = hostIn(input.facts, member);
-    const int port = input.project.postgres.port;
-    // On a failed disk, the member's own server cannot be recognized by its data directory.
-    const bool isOwn = std::ranges::any_of(facts.listeners, [&](const Listener &listener) {
-        return listener.port == port && listener.unit == input.project.patroniUnit();
-    });
-    return isOwn ? QString() : strangerOn(port, facts);
+    return strangerOn(input.project.postgres.port, input.project.patroniUnit(), hostIn(input.facts, member));
 }
 
 } // namespace howdah

@@ -143,7 +143,8 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
-    f.downtime = Words::tr("Writes stop for about 2 to %1 s").arg(std::max(3, status.patroni.loopWait));
+    f.downtime = Words::tr("Writes stop for about 2 to %1 s, or longer under heavy load")
+                     .arg(std::max(3, status.patroni.loopWait));
     const QString chosen = isOpen ? QString() : to;
     addPromotionEffects(f, chosen, status);
     if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {

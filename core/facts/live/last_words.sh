@@ -70,6 +70,16 @@ postgres_failure() {
 
 patroni_failure() { postgres_failure 1; }
 
+# DATA-DIRECTORIES…: prints a line if pg_rewind is running there, or the crash recovery that precedes it.
+rewinding() {
+    grep -lsxE 'pg_rewind|postgres' /proc/[0-9]*/comm | while read -r process; do
+        words=$(tr '\0' ' ' <"${process%comm}cmdline")
+        for dir; do
+            case $words in *pg_rewind*" $dir "* | *--single*" $dir "*) echo yes ;; esac
+        done
+    done
+}
+
 # DATA-DIRECTORIES…: is the server ready, and was it started more than a minute ago? The last line of postmaster.pid is its state.
 server_is_stable() {
     for dir; do

@@ -286,8 +286,10 @@ END
     if [ "$live" = 1 ] && have journalctl; then
         [ "$etcd_port" -eq 0 ] || reach "$etcd_port" || with_units job last-words-etcd last_words etcd_failure 'etcd*'
         if reach "$rest_port"; then failure=postgres_failure; else failure=patroni_failure; fi
-        [ "$postgres_port" -eq 0 ] || { reach "$postgres_port" && with_data_directories server_is_stable; } ||
+        if [ "$postgres_port" -ne 0 ] && ! { reach "$postgres_port" && with_data_directories server_is_stable; }; then
             with_units job last-words-patroni last_words "$failure" 'patroni*'
+            reach "$postgres_port" || with_data_directories job rewinding rewinding
+        fi
     fi
     [ "$postgres_port" -ne 0 ] && have runuser || return
     for dir in /var/run/postgresql /run/postgresql /tmp; do

@@ -27,10 +27,11 @@ QString describe(const PackagedCluster &cluster)
         .arg(cluster.name, cluster.databases, cluster.dataDirectory);
 }
 
-QString strangerOn(int port, const HostFacts &facts)
+QString strangerOn(int port, const QString &ownUnit, const HostFacts &facts)
 {
+    // On a failed disk, the data directory cannot be read, and only the unit identifies the server.
     const auto isOwn = [&](const Listener &listener) {
-        return listener.port == port && facts.control.contains(listener.directory);
+        return listener.port == port && (facts.control.contains(listener.directory) || listener.unit == ownUnit);
     };
     if (std::any_of(facts.listeners.begin(), facts.listeners.end(), isOwn))
         return {};

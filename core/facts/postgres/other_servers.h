@@ -13,6 +13,6 @@ namespace howdah {
 
 /// Who has this port although it is no server of a data directory that was asked for, as a person finds it: "PostgreSQL 17/main",
 /// "docker-proxy (docker.service)". "" = nobody, or the host does not tell.
-[[nodiscard]] QString strangerOn(int port, const HostFacts &facts);
+[[nodiscard]] QString strangerOn(int port, const QString &ownUnit, const HostFacts &facts);
 
 } // namespace howdah

@@ -60,8 +60,9 @@ PortHolder holderOf(const NeededPort &port, const Project &project, const HostFa
     const Listener *listener = listenerAt(port, facts);
     if (listener == nullptr)
         return PortHolder::Nobody;
-    const bool isStranger = port.user == PortUser::Postgres ? !strangerOn(port.port, facts).isEmpty()
-                                                            : !otherHaproxyOn(port, project.cluster, facts).isEmpty();
+    const bool isStranger = port.user == PortUser::Postgres
+                                ? !strangerOn(port.port, project.patroniUnit(), facts).isEmpty()
+                                : !otherHaproxyOn(port, project.cluster, facts).isEmpty();
     return isDeployed(port.user, project, facts) && isProcessOf(port.user, listener->process) && !isStranger
                ? PortHolder::Ours
                : PortHolder::Foreign;

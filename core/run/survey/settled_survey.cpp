@@ -12,11 +12,14 @@ namespace howdah {
 namespace {
 
 /// Patroni answers for a cluster that has data, and none of its members leads.
-bool choosesLeader(const ClusterFacts &facts, int port)
+bool choosesLeader(const ClusterFacts &facts, const Project &project)
 {
     const auto any = [&](const auto &holds) { return std::any_of(facts.begin(), facts.end(), holds); };
     // Where another server has the port, none of them can start.
-    return any([&](const HostFacts &host) { return !host.control.isEmpty() && strangerOn(port, host).isEmpty(); })
+    return any([&](const HostFacts &host) {
+               return !host.control.isEmpty()
+                      && strangerOn(project.postgres.port, project.patroniUnit(), host).isEmpty();
+           })
            && any([](const HostFacts &host) { return host.patroni.has_value(); }) && !any(saysLeader);
 }
 
@@ -44,7 +47,7 @@ struct Delay {
 
 Delay delayOf(const Project &project, const ClusterFacts &facts, std::chrono::seconds limit)
 {
-    if (choosesLeader(facts, project.postgres.port))
+    if (choosesLeader(facts, project))
         return {RunText::tr("the cluster to elect a leader"), limit};
     for (const HostFacts &host : facts) {
         if (const QString service = silentService(project, host); !service.isEmpty())

@@ -58,6 +58,11 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
         && input.facts.value(copy->member).patroni.value_or(QJsonObject())[u"state"].toString() == u"creating replica";
     if (isCopying || (!isUnknowable && isSettled(operation, context.before, now)))
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
+    const auto *service = std::get_if<ServiceOrder>(&operation);
+    if (service != nullptr && service->start && hostIn(input.facts, service->host).isRewinding
+        && !context.abandon.stop_requested())
+        return {WaitState::Kind::Progressing,
+                WorkflowText::tr("Patroni is rewinding the data of %1").arg(service->host)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
     return WaitState::failed(

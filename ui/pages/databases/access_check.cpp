@@ -98,9 +98,11 @@ void AccessCheck::answer()
     answers_ = address ? answerReach(workspace_.document.project(), access.facts, access.report,
                                      {login_->currentText(), database_->currentText(), *address})
                        : std::vector<PortAnswer>();
-    source_->setText(!address                ? tr("Enter the IP address of a client.")
-                     : access.when.isValid() ? tr("As the cluster is now, without changes that are not deployed.")
-                                             : tr("As the project would set it."));
+    source_->setText(!address                 ? tr("Enter the IP address of a client.")
+                     : !access.when.isValid() ? tr("As the project would set it.")
+                     : access.report.clientNetworks
+                         ? tr("As the cluster is now, without changes that are not deployed.")
+                         : tr("As the cluster is now, but with the client networks of the project."));
     while (QLayoutItem *item = rows_->takeAt(0)) {
         delete item->widget();
         delete item;

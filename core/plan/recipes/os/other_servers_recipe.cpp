@@ -74,7 +74,7 @@ void refuseStranger(const PlanContext &context, const Host &host, StepBuilder &s
     if (std::any_of(rivals.begin(), rivals.end(), [](const PackagedCluster &rival) { return rival.runs; }))
         return;
     const bool isOurs = facts.file(context.paths.patroniConfig()).kind == FileKind::File;
-    const QString stranger = strangerOn(port, facts);
+    const QString stranger = strangerOn(port, context.project.patroniUnit(), facts);
     if (isOurs ? stranger.isEmpty() || saysRunning(facts) : !facts.isListening(port))
         return;
     step.refuse(

@@ -207,7 +207,7 @@ std::vector<Note> lostRules(const PlanContext &context)
                                               [&](const HbaLine &other) { return isSameAccess(*line, other); }));
         if (!stays && !rule.toString().trimmed().isEmpty())
             notes.push_back({PlanText::tr("removes a rule from pg_hba.conf: %1").arg(rule.toString()),
-                             PlanText::tr("to keep the rule, add it to postgres.hba in the project")});
+                             PlanText::tr("if a client still needs the rule, add it to postgres.hba in the project")});
     }
     return notes;
 }

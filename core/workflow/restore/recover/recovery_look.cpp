@@ -133,7 +133,7 @@ MemberFound memberFrom(const Project &project, const Host &host, const ClusterFa
     member.patroniRuns = facts.patroni.has_value() || unit.active == QLatin1String("active")
                          || unit.active == QLatin1String("activating");
     member.patroniEnabled = unit.enabled == QLatin1String("enabled");
-    member.portTaker = strangerOn(project.postgres.port, facts);
+    member.portTaker = strangerOn(project.postgres.port, project.patroniUnit(), facts);
     member.postgresRuns =
         member.portTaker.isEmpty() && (facts.live.has_value() || facts.isListening(project.postgres.port));
     member.leads = saysLeader(facts) && saysRunning(facts);

@@ -410,7 +410,7 @@ std::vector<Loss> lossesOf(const RecoveryLook &look, const RecoveryPicture &pict
             {picture.etcd.survivor.isEmpty()
                  ? Words::tr("all data stored in etcd")
                  : Words::tr("etcd changes that the member on %1 has not received").arg(picture.etcd.survivor),
-             picture.etcd.meaning, false});
+             picture.etcd.meaning.mid(0, 1), false});
     if (look.leader.isEmpty()) {
         for (const QString &name : picture.unknown)
             losses.push_back(

@@ -74,6 +74,9 @@ TEST_F(SiteAlerts, ASiteThatWaitsForConfirmationGetsNoAdviceToFailOver)
     report(condition("unconfirmed"));
     EXPECT_FALSE(alert(AlertKind::NoLeader));
     EXPECT_TRUE(alert(AlertKind::SiteUnconfirmed));
+    report(condition("detached"), {{"howdah_site", QJsonObject{{"detached", "fenced"}}}});
+    EXPECT_FALSE(alert(AlertKind::NoLeader));
+    EXPECT_TRUE(alert(AlertKind::SiteDetached));
 }
 
 } // namespace

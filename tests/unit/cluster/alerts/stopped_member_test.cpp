@@ -63,6 +63,17 @@ TEST_F(StoppedMember, AnUnmountedDiskIsNamedAndNoFailoverIsAdvised)
     EXPECT_THAT(text(AlertKind::NoLeader), Not(HasSubstr("or fail over")));
 }
 
+TEST_F(StoppedMember, ARunningRewindIsNoFailure)
+{
+    cluster_.facts["pg2"].lastWords = {
+        {"patroni_demo.service", "FATAL:  requested timeline 2 is not a child of this server's history"}};
+    stop("pg2", "stopped");
+    EXPECT_TRUE(cluster_.alert(AlertKind::Timeline));
+    cluster_.facts["pg2"].isRewinding = true;
+    EXPECT_FALSE(cluster_.alert(AlertKind::Timeline));
+    EXPECT_EQ(cluster_.alert(AlertKind::MemberState).value_or(Alert()).level, AlertLevel::Warning);
+}
+
 TEST_F(StoppedMember, AMissingTablespaceDirectoryIsNamedWithItsRemedy)
 {
     cluster_.facts["pg2"].lastWords = {{"patroni_demo.service", "FATAL:  directory \"/srv/a b\" does not exist"}};

@@ -16,6 +16,7 @@ namespace {
 
 const QByteArray listeners = "LISTEN 0 200 127.0.0.1:5432 0.0.0.0:* users:((\"postgres\",pid=812,fd=6))\n"
                              "LISTEN 0 128   0.0.0.0:22   0.0.0.0:* users:((\"sshd\",pid=1,fd=3))\n";
+constexpr auto ownUnit = "patroni_prod.service";
 const QByteArray control = QByteArray("/var/lib/postgresql/data_prod\00017\0\0", 34);
 
 HostFacts parsed(std::initializer_list<std::pair<QByteArray, QByteArray>> sections)
@@ -35,17 +36,18 @@ TEST(OtherServers, TheClustersOwnIsNoStranger)
     const HostFacts facts = parsed({{"listeners", listeners},
                                     {"port-holders", holder("/var/lib/postgresql/data_prod", "patroni_prod.service")},
                                     {"control", control}});
-    EXPECT_EQ(strangerOn(5432, facts), QString());
-    EXPECT_EQ(strangerOn(5433, facts), QString());
+    EXPECT_EQ(strangerOn(5432, ownUnit, facts), QString());
+    EXPECT_EQ(strangerOn(5433, ownUnit, facts), QString());
 }
 
 TEST(OtherServers, AnyOtherIsNamedAsItIsFound)
 {
-    EXPECT_EQ(strangerOn(5432, parsed({{"listeners", listeners},
-                                       {"port-holders", holder("/", "docker.service")},
-                                       {"control", control}})),
-              "postgres (docker.service)");
-    EXPECT_EQ(strangerOn(5432, parsed({{"listeners", listeners}, {"control", control}})), QString())
+    EXPECT_EQ(
+        strangerOn(
+            5432, ownUnit,
+            parsed({{"listeners", listeners}, {"port-holders", holder("/", "docker.service")}, {"control", control}})),
+        "postgres (docker.service)");
+    EXPECT_EQ(strangerOn(5432, ownUnit, parsed({{"listeners", listeners}, {"control", control}})), QString())
         << "the host does not tell";
 }
 
@@ -59,12 +61,12 @@ TEST(OtherServers, DebiansOwnIsARivalWhileItRunsOrStartsByItself)
         return parsed({{"packaged-clusters", clusters}, {"control", control}});
     };
     const HostFacts runs = with(cluster("5432", "manual", "yes"));
-    EXPECT_EQ(strangerOn(5432, runs), "PostgreSQL 17/main") << "its socket is enough";
+    EXPECT_EQ(strangerOn(5432, ownUnit, runs), "PostgreSQL 17/main") << "its socket is enough";
     ASSERT_EQ(rivalsFor(5432, runs).size(), 1U);
     EXPECT_EQ(describe(rivalsFor(5432, runs).front()),
               "PostgreSQL 17/main (databases crm, shop in /var/lib/postgresql/17/main)");
     EXPECT_EQ(rivalsFor(5432, with(cluster("5432", "auto", ""))).size(), 1U);
-    EXPECT_EQ(strangerOn(5432, with(cluster("5432", "auto", ""))), QString());
+    EXPECT_EQ(strangerOn(5432, ownUnit, with(cluster("5432", "auto", ""))), QString());
     EXPECT_TRUE(rivalsFor(5432, with(cluster("5432", "manual", ""))).empty());
     EXPECT_TRUE(rivalsFor(5432, with(cluster("5433", "auto", "yes"))).empty());
     EXPECT_FALSE(parseFacts(QStringLiteral("pg1"), scriptOutput({{"packaged-clusters", QByteArray("17/main\0", 8)}})));
