@@ -64,9 +64,11 @@ def require_accepted(items: List[Row], accepted: Sequence[str]) -> None:
         logins, details = "".join(" " + login for login in item["logins"][:10]), "; ".join(item["details"][:10])
         print("difference %s: %s in %s%s: %s" % (item["id"], item["kind"], item["database"], logins, details))
     named = ["%s: %s (%s)" % (item["database"], item["details"][0], item["id"]) for item in items[:5]]
+    text = ", ".join(named + ["..."] * (len(items) > 5))
+    if any(item["kind"] == "data" for item in items):
+        raise Stop("migration-differs", text)
     if items:
-        code = "migration-differs" if any(item["kind"] == "data" for item in items) else "migration-unaccepted"
-        raise Stop(code, ", ".join(named + ["..."] * (len(items) > 5)))
+        raise Stop("migration-unaccepted", text)
 
 
 def shortened(items: List[Row]) -> List[Row]:
