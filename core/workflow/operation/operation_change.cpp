@@ -51,18 +51,13 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
                                             : WorkflowText::tr("Patroni rejected the request: %1").arg(answer.text)));
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
     const ClusterStatus now = clusterStatus(context.project, input.facts);
-    // The next step follows the copy of a new replica.
-    const auto *copy = std::get_if<Reinitialize>(&operation);
-    const bool isCopying =
-        copy != nullptr
-        && input.facts.value(copy->member).patroni.value_or(QJsonObject())[u"state"].toString() == u"creating replica";
-    if (isCopying || (!isUnknowable && isSettled(operation, context.before, now)))
+    // The next step follows the copy of a new replica, and the start of a member.
+    const std::optional<QJsonObject> &patroni = hostIn(input.facts, awaitedMember(operation, context.before)).patroni;
+    const bool isUnderway = patroni
+                            && (std::holds_alternative<ServiceOrder>(operation)
+                                || patroni->value(u"state") == QLatin1String("creating replica"));
+    if (isUnderway || (!isUnknowable && isSettled(operation, context.before, now)))
         return {WaitState::Kind::Met, leaderNews(context.before, now)};
-    const auto *service = std::get_if<ServiceOrder>(&operation);
-    if (service != nullptr && service->start && hostIn(input.facts, service->host).isRewinding
-        && !context.abandon.stop_requested())
-        return {WaitState::Kind::Progressing,
-                WorkflowText::tr("Patroni is rewinding the data of %1").arg(service->host)};
     if (!isUnknowable && !input.expired && !context.abandon.stop_requested())
         return {WaitState::Kind::Pending, leaderNews(context.before, now)};
     return WaitState::failed(
@@ -95,6 +90,16 @@ Change switchoverChange(const Switchover &switchover, const OperationContext &co
 }
 
 } // namespace
+
+QString awaitedMember(const Operation &operation, const ClusterStatus &before)
+{
+    if (const auto *copy = std::get_if<Reinitialize>(&operation))
+        return copy->member;
+    const auto *order = std::get_if<ServiceOrder>(&operation);
+    const bool rejoins = order != nullptr && order->start && order->service == ServiceId::Patroni && !before.paused
+                         && !before.leader.isEmpty() && before.leader != order->host;
+    return rejoins ? order->host : QString();
+}
 
 Command prepareSwitchover(const Project &project, bool mayCancelBackup)
 {

@@ -15,6 +15,9 @@ struct OperationContext {
     std::stop_token abandon{}; ///< ends the wait for the result; the operation itself continues in the cluster
 };
 
+/// The member that needs a copy, a rewind or a replay of unknown length, which a step of its own awaits; "" = none.
+[[nodiscard]] QString awaitedMember(const Operation &operation, const ClusterStatus &before);
+
 /// Waits for a running backup on the leader, and runs a checkpoint. The checkpoint may take as long as it advances.
 [[nodiscard]] Command prepareSwitchover(const Project &project, bool mayCancelBackup);
 /// Waits for as long as a backup advances. That can take hours, so it belongs in a step before all checks.

@@ -100,10 +100,9 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
     step.optional = true;
 }
 
-void addCopyWait(Plan &plan, const Operation &operation, const Project &project, const ClusterStatus &status)
+void addMemberWait(Plan &plan, const Operation &operation, const Project &project, const ClusterStatus &status)
 {
-    const auto *reinitialize = std::get_if<Reinitialize>(&operation);
-    const MemberStatus *member = reinitialize != nullptr ? memberOf(status, reinitialize->member) : nullptr;
+    const MemberStatus *member = memberOf(status, awaitedMember(operation, status));
     if (member == nullptr)
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
@@ -220,7 +219,7 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         step.changes.push_back(change);
         requests.push_back({step.id, interruptedReplica(turn, context.before), pause});
     }
-    addCopyWait(plan, operation_, snapshot.project, context.before);
+    addMemberWait(plan, operation_, snapshot.project, context.before);
     for (const Request &request : requests) {
         if (!request.replica.isEmpty())
             drainReplica(plan, {request.step, request.step}, request.replica, snapshot.project, snapshot.facts);

@@ -266,6 +266,15 @@ TEST_F(Operations, AServiceIsStoppedByACommandOnItsHost)
     EXPECT_TRUE(result().settled);
 }
 
+TEST_F(Operations, AStartedMemberIsAwaitedOnItsHostWhileItIsRewound)
+{
+    show({{.states = {{"pg2", "stopped"}}}});
+    host("pg2").expect({.display = "systemctl start patroni_demo.service", .as = "root"});
+    host("pg2").expect({.contains = "until this member is running", .answer = thenShow({{}})});
+    EXPECT_EQ(errorOf(operate(ServiceOrder{"pg2", ServiceId::Patroni, true})), "");
+    EXPECT_TRUE(result().settled);
+}
+
 TEST_F(Operations, AUnitThatDoesNotStartIsARefusal)
 {
     show({{.states = {{"pg2", "stopped"}}}});
