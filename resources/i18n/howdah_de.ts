@@ -3169,10 +3169,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Schließen Sie ihn mit %1 ab, oder brechen Sie ihn damit ab.</translation>
     </message>
     <message>
-        <source>%1 and %2 were deployed with different hosts, users or passwords.</source>
-        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Benutzern oder Passwörtern bereitgestellt.</translation>
-    </message>
-    <message>
         <source>replication may fail at its next connection</source>
         <translation>die Replikation kann bei ihrer nächsten Verbindung fehlschlagen</translation>
     </message>
@@ -3343,6 +3339,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Wait. Do not stop Patroni there: an interrupted pg_rewind leaves unusable data.</source>
         <translation>Warten Sie. Stoppen Sie Patroni dort nicht: Ein unterbrochenes pg_rewind hinterlässt unbrauchbare Daten.</translation>
+    </message>
+    <message>
+        <source>%1 and %2 were deployed with different hosts, settings, users or passwords.</source>
+        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Einstellungen, Benutzern oder Passwörtern bereitgestellt.</translation>
     </message>
 </context>
 <context>
@@ -21540,10 +21540,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Setzen Sie es mit %1 fort.</translation>
     </message>
     <message>
-        <source>%1 and %2 were deployed with different hosts, users or passwords</source>
-        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Benutzern oder Passwörtern bereitgestellt</translation>
-    </message>
-    <message>
         <source>%1 is not streaming from %2, or lags by more than %3</source>
         <translation>%1 streamt nicht von %2 oder hat mehr als %3 Rückstand</translation>
     </message>
@@ -21916,8 +21912,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Um trotzdem fortzufahren, akzeptieren Sie das (--accept %1).</translation>
     </message>
     <message>
-        <source>Patroni is rewinding the data of %1</source>
-        <translation>Patroni spult die Daten von %1 zurück</translation>
+        <source>%1 and %2 were deployed with different hosts, settings, users or passwords</source>
+        <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Einstellungen, Benutzern oder Passwörtern bereitgestellt</translation>
     </message>
 </context>
 <context>
@@ -28827,10 +28823,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der Leader hat um %3 von %2 zu %1 gewechselt.</translation>
     </message>
     <message>
-        <source>%1 went down at %2; %3 took over after %4.</source>
-        <translation>%1 ist um %2 ausgefallen; %3 hat nach %4 übernommen.</translation>
-    </message>
-    <message>
         <source>%1 was a synchronous replica, so it has every synchronous commit.</source>
         <translation>%1 war ein synchrones Replikat und hat daher jeden synchronen Commit.</translation>
     </message>
@@ -28861,6 +28853,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Patroni is not running on %1. Start it with Member &gt; Start or stop services.</source>
         <translation>Patroni läuft auf %1 nicht. Starten Sie es mit „Mitglied &gt; Dienste starten oder stoppen“.</translation>
+    </message>
+    <message>
+        <source>%1 failed or was cut off at %2; %3 took over after %4.</source>
+        <translation>%1 ist um %2 ausgefallen oder wurde vom Netz getrennt; %3 hat nach %4 übernommen.</translation>
     </message>
 </context>
 <context>

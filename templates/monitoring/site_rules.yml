@@ -43,7 +43,7 @@
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: "{{cluster}} and {{peer}} were deployed with different hosts, users or passwords."
+      summary: "{{cluster}} and {{peer}} were deployed with different hosts, settings, users or passwords."
       next_step: "Update both with howdahctl deploy PROJECT --peer FILE."
   - alert: site-lag
     expr: min by (cluster) (howdah_site_lag_seconds{{node}}) >= {{site_lag_seconds}}

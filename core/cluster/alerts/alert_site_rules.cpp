@@ -103,11 +103,12 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
     else if (holds("disconnected"))
         found.push_back(disconnectedSite(site, own));
     if (holds("outdated"))
-        found.push_back(aboutSites(
-            AlertKind::SiteOutdated, AlertLevel::Warning,
-            AlertText::tr("%1 and %2 were deployed with different hosts, users or passwords.").arg(own, site.peer),
-            AlertText::tr("replication may fail at its next connection"),
-            advise(AlertText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)})));
+        found.push_back(
+            aboutSites(AlertKind::SiteOutdated, AlertLevel::Warning,
+                       AlertText::tr("%1 and %2 were deployed with different hosts, settings, users or passwords.")
+                           .arg(own, site.peer),
+                       AlertText::tr("replication may fail at its next connection"),
+                       advise(AlertText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)})));
     if (site.lagSeconds.value_or(0) >= sight.limits.siteLagSeconds)
         found.push_back(
             aboutSites(AlertKind::SiteLag, AlertLevel::Warning,

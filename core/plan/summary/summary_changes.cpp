@@ -79,6 +79,8 @@ QStringList settingChanges(const YamlValue &before, const YamlValue &after, cons
 {
     QStringList lines;
     for (const YamlEntry &entry : after.entries) {
+        if (entry.key == u"howdah_site_deployment") // digests of the other changes
+            continue;
         const YamlValue *found = before.find(entry.key);
         const YamlValue old = found != nullptr ? *found : YamlValue();
         const bool isGroup = entry.key == u"postgresql" || entry.key == u"parameters";

@@ -71,7 +71,7 @@ std::optional<Error> refusalToBeginSwitch(const SiteView &from, const SiteView &
                        advise(WorkflowText::tr("Resume it with %1."), {taskCommand(TaskId::Resume)}));
     if (from.site.ownDigest != to.site.peerDigest || from.site.peerDigest != to.site.ownDigest)
         return refusal("site-outdated",
-                       WorkflowText::tr("%1 and %2 were deployed with different hosts, users or passwords")
+                       WorkflowText::tr("%1 and %2 were deployed with different hosts, settings, users or passwords")
                            .arg(from.project.cluster, to.project.cluster),
                        advise(WorkflowText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)}));
     const QJsonObject follower = to.facts.value(to.status.leader).patroni.value_or(QJsonObject());

@@ -509,7 +509,7 @@ groups:
     for: 30m
     labels: {severity: warning}
     annotations:
-      summary: "demo and west were deployed with different hosts, users or passwords."
+      summary: "demo and west were deployed with different hosts, settings, users or passwords."
       next_step: "Update both with howdahctl deploy PROJECT --peer FILE."
   - alert: site-lag
     expr: min by (cluster) (howdah_site_lag_seconds{job="demo-node"}) >= 60

@@ -1,5 +1,6 @@
 #include "ui/monitor/alerts/event_model.h"
 
+#include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
 #include "ui/widgets/text.h"
@@ -60,6 +61,8 @@ QVariant EventModel::data(const QModelIndex &index, int role) const
     const ClusterEvent &event = events_[static_cast<std::size_t>(index.row())];
     if (role == StateRole && index.column() == What && event.bad)
         return QVariant::fromValue(State::Problem);
+    if (role == wrapRole)
+        return index.column() >= What;
     if (role == Qt::ToolTipRole)
         return Qt::convertFromPlainText(QStringLiteral("%1\n%2").arg(event.text, event.detail).trimmed(),
                                         Qt::WhiteSpaceNormal);

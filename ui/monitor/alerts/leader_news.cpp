@@ -58,7 +58,7 @@ LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
         return {Words::tr("The leader changed from %2 to %1 at %3.")
                     .arg(change->to, change->from, clockText(change->firstSeen, today)),
                 {}};
-    const QString event = Words::tr("%1 went down at %2; %3 took over after %4.")
+    const QString event = Words::tr("%1 failed or was cut off at %2; %3 took over after %4.")
                               .arg(change->from, clockText(change->lastSeen, today), change->to,
                                    durationText(change->lastSeen.msecsTo(change->firstSeen)));
     const ClusterStatus &status = monitor.status();

@@ -30,7 +30,7 @@ namespace {
 
 constexpr std::array<int, 5> rangeHours{1, 6, 24, 7 * 24, 30 * 24};
 
-QTableView *tableOf(QAbstractItemModel *model, const QString &name)
+QTableView *tableOf(QAbstractItemModel *model, const QString &name, std::initializer_list<int> wrapped)
 {
     auto *table = new QTableView;
     table->setModel(model);
@@ -42,7 +42,13 @@ QTableView *tableOf(QAbstractItemModel *model, const QString &name)
     table->setTabKeyNavigation(false);
     table->verticalHeader()->hide();
     table->setAccessibleName(name);
-    table->horizontalHeader()->setHighlightSections(false);
+    QHeaderView *header = table->horizontalHeader();
+    header->setHighlightSections(false);
+    header->setSectionResizeMode(QHeaderView::ResizeToContents);
+    for (const int column : wrapped)
+        header->setSectionResizeMode(column, QHeaderView::Stretch);
+    table->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
+    QObject::connect(header, &QHeaderView::sectionResized, table, &QTableView::resizeRowsToContents);
     return table;
 }
 
@@ -79,7 +85,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       stack_(new QStackedWidget),
       note_(mutedLabel()),
       alerts_(new AlertModel(this)),
-      alertTable_(tableOf(alerts_, tr("Alerts"))),
+      alertTable_(tableOf(alerts_, tr("Alerts"), {AlertModel::What, AlertModel::Next})),
       fine_(textLabel({})),
       news_(textLabel()),
       wayOut_(new QPushButton),
@@ -89,7 +95,7 @@ WatchPanel::WatchPanel(QWidget *parent)
       range_(new QComboBox),
       export_(new QPushButton(tr("E&xport…"))),
       events_(new EventModel(this)),
-      eventTable_(tableOf(events_, tr("Events")))
+      eventTable_(tableOf(events_, tr("Events"), {EventModel::What, EventModel::Detail}))
 {
     auto *card = new Card;
     card->body()->setContentsMargins(0, 0, 0, 0);
@@ -123,10 +129,8 @@ WatchPanel::WatchPanel(QWidget *parent)
     news_->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
     news_->hide();
     card->body()->addWidget(news_);
-    setUpAlertTable();
     stack_->addWidget(alertTable_);
     stack_->addWidget(eventTable_);
-    eventTable_->horizontalHeader()->setStretchLastSection(true);
     card->body()->addWidget(stack_, 1);
     card->body()->addStretch(0);
     auto *layout = new QVBoxLayout(this);
@@ -148,16 +152,6 @@ WatchPanel::WatchPanel(QWidget *parent)
             Q_EMIT hostChosen(QString(finding->alert.host));
     });
     showView(Alerts);
-}
-
-void WatchPanel::setUpAlertTable()
-{
-    QHeaderView *header = alertTable_->horizontalHeader();
-    header->setSectionResizeMode(AlertModel::What, QHeaderView::Stretch);
-    header->setSectionResizeMode(AlertModel::Since, QHeaderView::ResizeToContents);
-    header->setSectionResizeMode(AlertModel::Next, QHeaderView::Stretch);
-    alertTable_->verticalHeader()->setSectionResizeMode(QHeaderView::ResizeToContents);
-    connect(header, &QHeaderView::sectionResized, alertTable_, &QTableView::resizeRowsToContents);
 }
 
 void WatchPanel::showView(View view)
@@ -269,12 +263,7 @@ void WatchPanel::refreshEvents()
     if (monitor_ == nullptr)
         return;
     Q_EMIT eventsShown();
-    const bool first = events_->rowCount() == 0;
     events_->setEvents(eventsInRange());
-    if (first && events_->rowCount() > 0) {
-        eventTable_->resizeColumnsToContents();
-        eventTable_->setColumnWidth(EventModel::What, std::max(eventTable_->columnWidth(EventModel::What), 260));
-    }
 }
 
 void WatchPanel::exportEvents()

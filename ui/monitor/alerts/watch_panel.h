@@ -46,7 +46,6 @@ protected:
     bool event(QEvent *event) override;
 
 private:
-    void setUpAlertTable();
     [[nodiscard]] std::vector<ClusterEvent> eventsInRange() const;
     void refreshEvents();
     void followAlert();
