@@ -46,8 +46,8 @@ case_lost-commits() {
     mapfile -t others < <(printf '%s\n' "${members[@]}" | grep -vx "$primary")
     sql "drop table if exists doomed; create table doomed (n int); $insert" >/dev/null
     for member in "${others[@]}"; do await 30 "$member has the first row" superuser "$member" app 'select 1 / count(*) from doomed'; done
-    allow_asynchronous_loss
     cut_off "$primary" "${others[@]}" s3 lb1
+    allow_asynchronous_loss
     lost=$(sql "$(for _ in $(seq 100); do echo "$insert"; done)" | paste -sd ,)
     "$lab" kill "$primary" 2>/dev/null
     writes_resume
@@ -65,8 +65,8 @@ case_lost-commits() {
 
     # Without etcd, Patroni restarts the leader as a standby at once, and rewinds it later.
     primary=$(leader)
-    allow_asynchronous_loss
     cut_off "$primary"
+    allow_asynchronous_loss
     lost=$(sql "$insert")
     writes_resume
     "$lab" heal --all >/dev/null 2>&1
