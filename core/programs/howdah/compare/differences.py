@@ -10,7 +10,17 @@ from howdah.server.connection import Row
 
 # The DBA must accept these before a cutover. The others are only listed.
 OF_ACCESS = ("wider", "gained", "outside")
-NEEDS_ACCEPTANCE = (*OF_ACCESS, "setting", "data", "columns", "not-copied", "computed", "unrefreshed", "extension-data", "invoked")
+NEEDS_ACCEPTANCE = (
+    *OF_ACCESS,
+    "setting",
+    "data",
+    "columns",
+    "not-copied",
+    "computed",
+    "unrefreshed",
+    "extension-data",
+    "invoked",
+)
 MOST_OF_A_KIND = 12
 LONGEST_RESULT = 24000  # bytes; Howdah keeps the last 64 KiB of the output
 

@@ -46,7 +46,7 @@ protected:
     [[nodiscard]] std::string text(AlertKind kind) const
     {
         const Alert alert = cluster_.alert(kind).value_or(Alert());
-        return QStringList{alert.what, alert.cause, alert.next}.join('\n').toStdString();
+        return QStringList{alert.what, alert.cause, textOnly(alert.next)}.join('\n').toStdString();
     }
 
     LiveCluster cluster_;
