@@ -17900,10 +17900,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>Wenn %1 jetzt ausfällt: </translation>
     </message>
     <message>
-        <source>the cluster has no leader. %1, so Patroni demotes the leader and writes stop until quorum is restored.</source>
-        <translation>Der Cluster hat keinen Leader. %1, daher stuft Patroni den Leader herab, und Schreibzugriffe sind erst wieder möglich, wenn das Quorum wiederhergestellt ist.</translation>
-    </message>
-    <message>
         <source>no replica is promoted, because automatic failover is paused.</source>
         <translation>Kein Replikat wird befördert, weil das automatische Failover pausiert ist.</translation>
     </message>
@@ -17978,6 +17974,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>this standby site loses its etcd quorum and its leader. Writes at the primary site continue.</source>
         <translation>Dieser Standby-Standort verliert sein etcd-Quorum und seinen Leader. Am Primärstandort wird weiter geschrieben.</translation>
+    </message>
+    <message>
+        <source>the cluster has no leader. %1, so writes stop until quorum is restored.</source>
+        <translation>Der Cluster hat keinen Leader. %1, daher sind Schreibzugriffe erst wieder möglich, wenn das Quorum wiederhergestellt ist.</translation>
     </message>
 </context>
 <context>

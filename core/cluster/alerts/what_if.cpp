@@ -122,7 +122,7 @@ QString withoutQuorum(const HostLoss &loss, const ClusterStatus &status)
                ? Words::tr(
                      "%1 remains the leader as long as it can reach every member. %2, so failover is not possible.")
                      .arg(status.leader, quorumSentence(loss))
-               : Words::tr("the cluster has no leader. %1, so Patroni demotes the leader and writes stop until quorum "
+               : Words::tr("the cluster has no leader. %1, so writes stop until quorum "
                            "is restored.")
                      .arg(quorumSentence(loss));
 }
