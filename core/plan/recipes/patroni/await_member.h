@@ -28,7 +28,8 @@ enum class MemberStart {
 /// transaction every few seconds.
 [[nodiscard]] Command awaitMember(const PlanContext &context, const Host &host, MemberStart start, bool mayBeginAnew);
 
-/// The same wait for a member that is being reinitialized. It moves nothing aside. Both fail when the copy or the replay stops advancing.
+/// The same wait for a member that is being reinitialized, or was started beside a leader. It moves nothing aside.
+/// Both fail when the copy, the rewind or the replay stops advancing.
 [[nodiscard]] Command awaitNewReplica(const Project &project, const QString &data);
 
 } // namespace howdah
