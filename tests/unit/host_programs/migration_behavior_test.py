@@ -316,3 +316,17 @@ def test_functions_that_the_load_runs_as_a_superuser_must_be_accepted(shop):
     assert (later["accepted"], later["details"][-1]) == (False, "query_to_xml(text,boolean,boolean,text)")
     shop.run("cutover", fails="migration-unaccepted", accepted=[found["id"]])
     assert "unlocks the source" not in shop.output
+
+
+def test_a_function_that_appears_during_the_dump_must_be_accepted(shop):
+    shop.source.sql("SET ROLE app; CREATE TABLE calls (n int)", "shop")
+    shop.run("install", shop.request(False))
+    psql = [BIN + "/psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-U", "postgres", "-h", shop.source.home, "shop"]
+    with subprocess.Popen(psql, stdin=subprocess.PIPE, text=True, env=ENVIRONMENT) as session:
+        session.stdin.write("BEGIN; SET ROLE app; ALTER TABLE calls ADD CHECK (query_to_xml('SELECT 1', true, true, '') IS NOT NULL);\n")
+        session.stdin.flush()
+        shop.source.await_value("SELECT count(*) FROM pg_stat_activity WHERE state = 'idle in transaction' AND query ~ '^ALTER'", "1")
+        copy = shop.start("copy")
+        shop.source.await_value("SELECT count(*) FROM pg_stat_activity WHERE wait_event = 'relation'", "1")
+        session.communicate("COMMIT;\n", 60)
+    assert "howdah-error migration-unaccepted" in copy.communicate("", 240)[0]

@@ -302,3 +302,28 @@ def test_a_constraint_that_would_run_a_query_as_a_superuser_is_refused(member, t
     result = member.recover(table, "old", database="app")
     assert (result.error, result.detail) == ("extract-privileged", "query_to_xml(text,boolean,boolean,text)")
     assert member.recover("plain", "plain_old", database="app").error == ""
+
+
+QUERY = "query_to_xml('SELECT 1', true, true, '')"
+DEFINER = HARMLESS.format("checked").replace("IMMUTABLE", "IMMUTABLE SECURITY DEFINER")
+WITH_DEFAULT = "CREATE FUNCTION checked(int, %s) RETURNS bool SECURITY DEFINER LANGUAGE sql AS 'SELECT true';"
+
+
+@pytest.mark.parametrize("then, now, error", [
+    (DEFINER, HARMLESS.format("checked"), ""),
+    (DEFINER, HARMLESS.format("checked").replace("(int)", "(int, text = '')"), ""),
+    (DEFINER, HARMLESS.format("inner_call") + WITH_DEFAULT % "bool = inner_call(1)", ""),
+    (DEFINER, WITH_DEFAULT % f"xml = {QUERY}", "extract-privileged"),
+    (HARMLESS.format("inner_call") + WITH_DEFAULT % "bool = inner_call(1)", "", ""),
+    (WITH_DEFAULT % f"xml = {QUERY}", "", "extract-privileged"),
+], ids=["invoker", "overload", "new-default", "new-query", "default", "query"])
+def test_a_replaced_function_or_a_default_argument_does_not_run_as_a_superuser(member, then, now, error):
+    member.sql("CREATE ROLE app LOGIN; CREATE DATABASE app OWNER app")
+    as_owner = "SET SESSION AUTHORIZATION app;"
+    member.sql(as_owner + then + "CREATE TABLE calls (n int CHECK (checked(n))); INSERT INTO calls VALUES (1)", "app")
+    member.back_up()
+    if now:
+        member.sql(as_owner + "DROP TABLE calls; DROP FUNCTION checked;" + now, "app")
+    for table in ["calls"] if now else ["calls", ""]:
+        result = member.recover(table, "old", database="app")
+        assert (result.error, result.report.get("rows")) == (error, None if error else 1), result.detail

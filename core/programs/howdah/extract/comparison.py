@@ -54,10 +54,9 @@ class Comparison:
         return pin_sql(called_functions(self.restored, relations), search_path_of(self.settings_of(owner), owner))
 
     def confine_sql(self, table: str = "") -> str:
-        """`table` is a condition on the OIDs of a recovered table, which gets the domains of the running cluster."""
-        found = invoked_functions(self.restored, table or "IS NOT NULL")
-        if table:
-            found += invoked_functions(Database(self.live, EXTRACT.database), "IS NULL")
+        """`table` is a condition on the OIDs of a recovered table, which gets the functions and domains of the running cluster."""
+        live = Database(self.live, EXTRACT.database) if table else None
+        found = invoked_functions(self.restored, table or "IS NOT NULL", live)
         unsafe = sorted({row["signature"] for row in found if row["acts_on_server"]})
         if unsafe:
             raise Stop("extract-privileged", ", ".join(unsafe))

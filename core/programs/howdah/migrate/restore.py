@@ -9,6 +9,7 @@ from howdah.migrate.dump import attempt_tool, entries_of, selection
 from howdah.migrate.order import REQUEST
 from howdah.migrate.origin import Origin
 from howdah.migrate.servers import SOURCE, TARGET
+from howdah.migrate.trust import require_continued_trust
 from howdah.server.connection import PSQL, Database
 from howdah.server.loading import called_functions, checked_tables, pin_sql, refresh_views, search_path_of
 from howdah.server.sql import sql_string, tool_error
@@ -64,6 +65,7 @@ def is_entry(line: str, pattern: str) -> bool:
 
 def restore(origin: Origin, copy: str, archive: str, options: List[str], tick: Optional[Callable[[], None]] = None) -> str:
     """Leaves functions pinned, and materialized views empty. Returns the messages of the runs that have failed."""
+    require_continued_trust(origin.name)
     options = options + ["--no-tablespaces"] * bool(missing_tablespaces(SOURCE, TARGET))
     # TimescaleDB's catalog cannot be restored in parallel.
     jobs, failures = 1 if "timescaledb" in extensions_of(SOURCE, origin.name) else REQUEST["jobs"], ""
