@@ -107,7 +107,7 @@ void addMemberWait(Plan &plan, const Operation &operation, const Project &projec
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
     appendStep(plan, member->name, QStringLiteral("copy"), title)
-        .changes.push_back({title, {}, {awaitNewReplica(project, member->dataDirectory)}, {}, {}});
+        .changes.push_back({title, {}, {awaitReplica(project, member->dataDirectory)}, {}, {}});
 }
 
 QStringList leadersAfter(const Operation &turn, const ClusterStatus &status)

@@ -78,7 +78,7 @@ Command awaitMemberCommand(const Project &project, const QString &path, const QS
 
 } // namespace
 
-Command awaitNewReplica(const Project &project, const QString &data)
+Command awaitReplica(const Project &project, const QString &data)
 {
     return awaitMemberCommand(project, pathOf(MemberStart::Rejoin), data, {QString(), QString(), QString()})
         .shownAs(goalOf(MemberStart::Replica));
