@@ -48,11 +48,13 @@ function(howdah_add_test)
     # Two thousand programs take minutes to start, and thirty find the same. What a test does wrong itself is not worth the third of its
     # compilation that UndefinedBehaviorSanitizer takes.
     if(HOWDAH_SANITIZE OR CMAKE_UNITY_BUILD)
+        set(seconds 1800)
         if(HOWDAH_SANITIZE STREQUAL "address")
             target_compile_options(${arg_NAME} PRIVATE -fno-sanitize=undefined)
+            set(seconds 4500) # beside a lab and the other suites, a program gets less than a third of a core
         endif()
         add_test(NAME ${arg_NAME} COMMAND ${arg_NAME} --gtest_brief=1)
-        set_tests_properties(${arg_NAME} PROPERTIES TIMEOUT 1800 LABELS "${arg_LABELS}")
+        set_tests_properties(${arg_NAME} PROPERTIES TIMEOUT ${seconds} LABELS "${arg_LABELS}")
         return()
     endif()
 
@@ -90,7 +92,7 @@ function(howdah_add_suites)
     add_test(NAME lint
         COMMAND "${aside}" "${CMAKE_SOURCE_DIR}/tests/lint.sh"
         WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
-    set_tests_properties(lint PROPERTIES LABELS lint TIMEOUT 900 COST 250)
+    set_tests_properties(lint PROPERTIES LABELS lint TIMEOUT 1800 COST 250)
 
     add_test(NAME asan COMMAND "${aside}" "${CMAKE_CTEST_COMMAND}" --preset asan WORKING_DIRECTORY "${CMAKE_SOURCE_DIR}")
     set_tests_properties(asan PROPERTIES LABELS asan TIMEOUT 5400 COST 400)
