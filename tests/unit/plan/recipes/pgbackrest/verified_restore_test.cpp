@@ -36,6 +36,7 @@ esac
 )sh";
 
 // Replays timeline 1. As in PostgreSQL, a failed restore_command ends the recovery, and only an exit code above 125 is fatal.
+// It then runs until SIGINT, which requests a fast shutdown.
 constexpr auto fakePostgres = R"sh(cd "${0%/*}"
 for word; do case $word in --restore_command=*) fetch=${word#*=} ;; esac; done
 for number in 1 2 3 4 5 6 7 8 9; do
@@ -44,7 +45,11 @@ for number in 1 2 3 4 5 6 7 8 9; do
 done
 [ "$code" -le 125 ] || { echo "FATAL:  could not restore file \"$segment\" from archive" && exit 1; }
 sed -E 's|lsn: ([^,]*),.*COMMIT (.*)|redo done at \1\nlast completed transaction was at log time \2|' replayed
-mkfifo running && timeout 60 cat running
+exec python3 -c 'import os, signal
+signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
+open("running", "w").close()
+signal.sigtimedwait([signal.SIGINT], 60)
+os.unlink("running")'
 )sh";
 
 class VerifiedRestore : public testing::Test {
@@ -54,8 +59,7 @@ protected:
         QDir(folder_.path()).mkdir("archive");
         writeProgram(folder_.path(), "pgbackrest", fakePgbackrest);
         writeProgram(folder_.path(), "postgres", fakePostgres);
-        writeProgram(folder_.path(), "pg_isready", R"([ -p "${0%/*}/running" ])");
-        writeProgram(folder_.path(), "pg_ctl", R"(cd "${0%/*}" && : >running && rm running)");
+        writeProgram(folder_.path(), "pg_isready", R"([ -e "${0%/*}/running" ])");
         writeProgram(folder_.path(), "pg_controldata", "echo 'Bytes per WAL segment: 16777216'");
         writeProgram(folder_.path(), "pg_waldump", R"(cat "$2")");
         writeProgram(folder_.path(), "psql", "cat >/dev/null");
