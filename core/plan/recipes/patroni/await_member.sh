@@ -142,13 +142,13 @@ judge_by_journal() {
         begin_anew "the data directory is incomplete" "howdah-error data-incomplete"
     fi
 }
-# The total is the size of the last backup, if there is one.
+# The total is the size of the last backup, if there is one. Neither figure includes WAL.
 tell_copy() {
     if { read -r replayed <"/run/member_check_$scope/replica-progress"; } 2>/dev/null && [[ $replayed =~ ^howdah-progress[0-9\ ]+replay$ ]]; then
         echo "$replayed"
         return
     fi
-    copied=$(timeout 2 du -smcL --apparent-size "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')
+    copied=$(timeout 2 du -smcL --apparent-size --exclude=pg_wal "$data" "$data.copying" 2>/dev/null | sed -n '$s/\t.*//p')
     [ -n "$first_copied" ] || first_copied=$copied first_seen=$SECONDS
     if [ "${copied:-0}" -le "${first_copied:-0}" ]; then
         echo "howdah-waits copy $copied"

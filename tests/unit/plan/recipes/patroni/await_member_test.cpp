@@ -339,6 +339,7 @@ TEST_F(AwaitMember, nobody_waits_for_ever_for_a_leader_to_copy_from)
 TEST_F(AwaitMember, a_long_wait_says_what_it_is_for)
 {
     write("journal", "FATAL:  password authentication failed for user \"somebody\"\n");
+    write("data_shop/pg_wal/000000010000000000000003", QByteArray(2 << 20, '\0')); // not part of the copy's size
     // As soon as it has spoken, the member is there.
     test::writeProgram(host_.path(), "sleep", "echo 'HTTP/1.0 200 OK' >" + answer("/health") + "\n");
     qputenv("SECONDS", "10"); // bash goes on counting there
