@@ -34,6 +34,8 @@ public:
 
     QPixmap scaledPixmap(const QSize &size, QIcon::Mode mode, QIcon::State state, qreal scale) override
     {
+        if (size.isEmpty()) // QPainter would warn about every call
+            return {};
         const QString key = QStringLiteral("howdah/%1/%2x%3/%4/%5")
                                 .arg(name_)
                                 .arg(size.width())
