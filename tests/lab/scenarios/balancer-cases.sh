@@ -63,8 +63,21 @@ case_keepalived-hangs() {
     await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
     writes_resume 30
 }
+# HOST: the client's ARP cache maps the virtual IP address to that host.
+client_sends_to() { [[ $(as_root app1 ip neighbor show "$virtual_ip") == *"$(as_root "$1" cat /sys/class/net/host0/address)"* ]]; }
+# lb2 has the lower priority and announces the address last. When the fault ends, it hears lb1 before lb1 can hear it.
 case_vrrp-is-blocked() {
-    for host in lb1 lb2; do drop_packets "$host" 'ip protocol vrrp'; done
+    as_root lb2 systemctl restart "keepalived_$cluster"
+    await 30 "lb1 has the address" is_held_by lb1 "$virtual_ip" lb1 lb2
+    drop_packets lb2 'ip protocol vrrp'
+    as_root lb2 nft 'add set ip fault heard { type ipv4_addr; flags dynamic; }; add chain ip fault out { type filter hook output priority 0; }
+        add rule ip fault out ip protocol vrrp ip daddr != @heard drop'
     await 30 "both balancers have the address" is_held_by 'lb1 lb2' "$virtual_ip" lb1 lb2
+    outlast 10 # a new holder repeats its announcement after five seconds
+    await 70 "the client sends to lb2" client_sends_to lb2
+    writes_resume 30
+    as_root lb2 nft 'flush chain ip fault in; add rule ip fault in ip protocol vrrp add @heard { ip saddr }'
+    await 30 "lb2 releases the address" is_held_by lb1 "$virtual_ip" lb1 lb2
+    await 10 "the client sends to lb1 before its ARP entry expires" client_sends_to lb1
     writes_resume 30
 }
