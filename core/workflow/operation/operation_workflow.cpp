@@ -4,6 +4,7 @@
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/rest_request.h"
 #include "core/facts/postgres/lost_slot.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/recipes/patroni/await_member.h"
@@ -106,8 +107,8 @@ void addMemberWait(Plan &plan, const Operation &operation, const Project &projec
     if (member == nullptr)
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
-    appendStep(plan, member->name, QStringLiteral("copy"), title)
-        .changes.push_back({title, {}, {awaitReplica(project, member->dataDirectory)}, {}, {}});
+    const Command wait = awaitReplica(project, restAddressOf(project, member->name, {}).host, member->dataDirectory);
+    appendStep(plan, member->name, QStringLiteral("copy"), title).changes.push_back({title, {}, {wait}, {}, {}});
 }
 
 QStringList leadersAfter(const Operation &turn, const ClusterStatus &status)

@@ -59,7 +59,8 @@ QString shown(const QString &data, MemberStart start, const QString &anew)
 }
 
 /// `more`: the arguments of the script from BIN on.
-Command awaitMemberCommand(const Project &project, const QString &path, const QString &data, const QStringList &more)
+Command awaitMemberCommand(const Project &project, const QString &path, const QString &data, QStringList more,
+                           const QString &address = {})
 {
     const QStringList words{QStringLiteral("bash"),
                             QStringLiteral("-u"),
@@ -72,15 +73,19 @@ Command awaitMemberCommand(const Project &project, const QString &path, const QS
                             project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
                             data,
                             project.cluster};
-    return Command::program(words + more + QStringList{QString::number(project.thresholds.stallSeconds)})
-        .within(noTimeLimit);
+    more << QString::number(project.thresholds.stallSeconds);
+    if (!address.isEmpty())
+        more << address;
+    return Command::program(words + more).within(noTimeLimit);
 }
 
 } // namespace
 
-Command awaitReplica(const Project &project, const QString &data)
+Command awaitReplica(const Project &project, const QString &address, const QString &data)
 {
-    return awaitMemberCommand(project, pathOf(MemberStart::Rejoin), data, {QString(), QString(), QString()})
+    // A Patroni that Howdah did not configure may not listen on the loopback address.
+    return awaitMemberCommand(project, pathOf(MemberStart::Rejoin), data, {QString(), QString(), QString()},
+                              project.isForeign() ? address : QString())
         .shownAs(goalOf(MemberStart::Replica));
 }
 

@@ -30,6 +30,6 @@ enum class MemberStart {
 
 /// The same wait for a member that is being reinitialized, or was started beside a leader. It moves nothing aside.
 /// Both fail when the copy, the rewind or the replay stops advancing.
-[[nodiscard]] Command awaitReplica(const Project &project, const QString &data);
+[[nodiscard]] Command awaitReplica(const Project &project, const QString &address, const QString &data);
 
 } // namespace howdah

@@ -2,7 +2,7 @@
 # Waits for a member by asking Patroni itself. Gives up as soon as the cause is certain: a unit
 # that keeps failing, or a PostgreSQL that Patroni cannot start; the journal then says why.
 #
-# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER STALL-SECONDS: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
+# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER STALL-SECONDS [ADDRESS]: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
 # bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
 . core/tools/scripts/data_layout.sh
 . core/tools/scripts/http.sh
@@ -11,9 +11,9 @@
 . core/tools/scripts/pgbackrest.sh
 . core/tools/scripts/watch_progress.sh
 http_wrapper='timeout 3' patroni_python_wrapper='timeout 10'
-unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9 stall_seconds=${10}
+unit=$1 port=$2 path=$3 ca=$4 data=$5 scope=$6 bin=$7 anew=$8 member=$9 stall_seconds=${10} address=${11:-127.0.0.1}
 ask() {
-    answer=$(send_http 127.0.0.1 "$port" "$ca" <<<"GET $1 HTTP/1.0"$'\r\n\r')
+    answer=$(send_http "$address" "$port" "$ca" <<<"GET $1 HTTP/1.0"$'\r\n\r')
     answer=${answer//$'\r'/}
     [ -n "$answer" ]
 }

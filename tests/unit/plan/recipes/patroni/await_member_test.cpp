@@ -357,6 +357,18 @@ TEST_F(AwaitMember, a_long_wait_says_what_it_is_for)
     qunsetenv("SECONDS");
 }
 
+TEST_F(AwaitMember, a_connected_cluster_is_polled_at_the_address_of_the_member)
+{
+    test::writeProgram(host_.path(), "openssl", "echo \"$*\" >" + log() + "; echo 'HTTP/1.0 200 OK'\n");
+    Project project = test::plainProject();
+    project.security.tls = true;
+    for (const auto &[unit, endpoint] : {std::pair{"", "127.0.0.1:8008"}, {"patroni.service", "192.0.2.7:8008"}}) {
+        project.patroni.foreign.unit = unit;
+        EXPECT_EQ(runHere(awaitReplica(project, "192.0.2.7", data()), {}, host_.path()).status, 0);
+        EXPECT_TRUE(done().contains(endpoint)) << done().toStdString();
+    }
+}
+
 TEST_F(AwaitMember, a_paused_cluster_copies_nothing)
 {
     write("answer-cluster", R"(HTTP/1.0 200 OK
