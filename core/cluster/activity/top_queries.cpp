@@ -33,6 +33,7 @@ WITH known AS MATERIALIZED (
             'DO [$][$]\sBEGIN\s+SET local synchronous_commit = ''local'';\s+(GRANT EXECUTE ON function pg_catalog[.]|PERFORM [*] FROM pg_catalog[.])',
             'SET (log_statement|log_min_duration_statement|log_min_error_statement) TO |SET pg_stat_statements[.]track_utility to ',
             '(RE)?SET pgaudit[.]log( TO |$)',
+            '(CHECKPOINT|SET statement_timeout = (0|[$]1))$',
             'SELECT coalesce[(]max[(]rolname::text[)], [$]',
             'SELECT [$]1 [|][|] host[(]inet_server_addr|SELECT pg_last_wal_replay_lsn[(][)] >= [$]1::pg_lsn, host[(]',
             '(WITH i AS [(])?INSERT INTO howdah_drill[.]'], '|') || ')') END
