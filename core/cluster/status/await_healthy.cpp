@@ -20,6 +20,12 @@ bool isServed(const ClusterStatus &status)
                        [](const BalancerStatus &balancer) { return !balancer.runs || balancer.primary.up() > 0; });
 }
 
+/// The member check queries the other site every few seconds. Until then, a new standby site cannot be verified.
+bool awaitsSiteReport(const ClusterStatus &status)
+{
+    return status.site && status.site->role == SiteRole::Standby && !status.site->isReported;
+}
+
 } // namespace
 
 ClusterStatus awaitHealthy(const Project &project, const ClusterFacts &first, const FactLook &look,
@@ -29,7 +35,7 @@ ClusterStatus awaitHealthy(const Project &project, const ClusterFacts &first, co
     ClusterStatus status = clusterStatus(project, first);
     bool wasCatchingUp = false;
     std::chrono::milliseconds rest = pause;
-    while (!status.isHealthy() || !isServed(status)) {
+    while (!status.isHealthy() || !isServed(status) || awaitsSiteReport(status)) {
         if (!wasCatchingUp && isCatchingUp(status)) {
             wasCatchingUp = true;
             limit += walSenderTimeout;

@@ -1,8 +1,11 @@
 #include "core/cluster/status/await_healthy.h"
 
+#include "core/project/availability/member_check_names.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
+
+#include <QJsonDocument>
 
 #include <memory>
 
@@ -53,6 +56,24 @@ TEST(AwaitHealthy, WaitsForALoadBalancerThatHasNotSeenTheLeaderYet)
     const ClusterStatus last =
         awaitHealthy(LiveCluster().project, nowhere("DOWN"), look, {}, std::chrono::milliseconds(1));
     EXPECT_EQ(last.balancers.front().primary.up(), 1);
+    EXPECT_EQ(looks, 3);
+}
+
+TEST(AwaitHealthy, WaitsForTheFirstReportOfAStandbySite)
+{
+    LiveCluster cluster;
+    cluster.project.peerSite.cluster = "east";
+    for (const char *name : {"pg1", "pg2", "pg3"})
+        cluster.facts[name].patroniConfig = QJsonObject{{"standby_cluster", QJsonObject{{"host", "10.9.0.14"}}}};
+    ClusterFacts reported = cluster.facts;
+    const QJsonDocument state(
+        QJsonObject{{"time", reported["pg1"].clock / 1000}, {"site", QJsonObject{{"peer_leader", "pg4"}}}});
+    reported["pg1"].files.insert(MemberCheckNames{cluster.project.cluster}.stateFile(),
+                                 {.kind = FileKind::File, .content = Secret(state.toJson())});
+    int looks = 0;
+    const auto look = [&](const std::stop_token &) { return ++looks < 3 ? cluster.facts : reported; };
+    const ClusterStatus last = awaitHealthy(cluster.project, cluster.facts, look, {}, std::chrono::milliseconds(1));
+    EXPECT_EQ(last.site.value_or(SiteStatus()).peerLeader, "pg4");
     EXPECT_EQ(looks, 3);
 }
 
