@@ -3344,6 +3344,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>%1 and %2 were deployed with different hosts, settings, users or passwords.</source>
         <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Einstellungen, Benutzern oder Passwörtern bereitgestellt.</translation>
     </message>
+    <message>
+        <source>No Patroni reports a leader, but PostgreSQL on %1 is running as a primary.</source>
+        <translation>Kein Patroni meldet einen Leader, aber PostgreSQL auf %1 läuft als Primärserver.</translation>
+    </message>
+    <message>
+        <source>load balancers take a member out of service while its Patroni does not respond</source>
+        <translation>die Load-Balancer nehmen ein Mitglied aus dem Betrieb, solange sein Patroni nicht antwortet</translation>
+    </message>
+    <message>
+        <source>Do not fail over while that primary is running. Get Patroni running on %1 first.</source>
+        <translation>Führen Sie kein Failover durch, solange dieser Primärserver läuft. Bringen Sie zuerst Patroni auf %1 zum Laufen.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>

@@ -26,12 +26,15 @@ bool wereAllAsked(const AlertInput &input, Role role)
     });
 }
 
+bool hasMemberList(const ClusterFacts &facts)
+{
+    return std::ranges::any_of(facts, [](const HostFacts &host) { return host.patroniCluster.has_value(); });
+}
+
 /// Did any member tell who leads?
 bool wasTold(const AlertInput &input)
 {
-    return wereAllAsked(input, Role::Postgres)
-           || std::any_of(input.facts.begin(), input.facts.end(),
-                          [](const HostFacts &facts) { return facts.patroniCluster.has_value(); });
+    return wereAllAsked(input, Role::Postgres) || hasMemberList(input.facts);
 }
 
 /// Members that cannot start because another server has their port.
@@ -184,8 +187,27 @@ Advice wayToALeader(const AlertSight &sight, const std::optional<HeldElection> &
                          "logs or fail over manually.");
 }
 
+/// Only Patroni reports the leader lock, which a running primary may still hold.
+std::optional<Alert> unconfirmedLeader(const AlertInput &input)
+{
+    const auto primary = std::ranges::find_if(input.status.members, &MemberStatus::isWritable);
+    if (primary == input.status.members.end() || hostIn(input.facts, primary->name).patroni
+        || hasMemberList(input.facts))
+        return std::nullopt;
+    return about(
+        AlertKind::NoLeader, AlertLevel::Problem,
+        AlertText::tr("No Patroni reports a leader, but PostgreSQL on %1 is running as a primary.").arg(primary->name),
+        AlertText::tr("load balancers take a member out of service while its Patroni does not respond"),
+        AlertText::tr("Do not fail over while that primary is running. Get Patroni running on %1 first.")
+            .arg(primary->name));
+}
+
 void addNoLeader(const AlertSight &sight, std::vector<Alert> &found)
 {
+    if (const std::optional<Alert> unconfirmed = unconfirmedLeader(sight.input)) {
+        found.push_back(*unconfirmed);
+        return;
+    }
     const QDateTime &seen = sight.input.leaderSeen;
     const std::optional<HeldElection> held = heldElection(sight.input.status, sight.input.facts);
     Alert alert =

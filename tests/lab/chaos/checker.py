@@ -126,6 +126,12 @@ def status_is_true(history):
             yield f"status was healthy at {status['start']:.0f}, after {UNNOTICED_SECONDS} s without a write"
 
 
+def hides_the_lock(fault, status):
+    """Only Patroni reports the leader lock."""
+    all_hang = fault["kind"] == "patroni-hangs" and len(fault["hosts"].split()) == MEMBERS
+    return all_hang and fault["start"] <= status["end"] and status["start"] <= fault["end"]
+
+
 def finds_the_leader(history):
     """Without a pause, a primary that has served the endpoint from before a status until after it has the leader lock."""
     rows = acknowledged(history, ["endpoint"])
@@ -134,6 +140,8 @@ def finds_the_leader(history):
         after = {row["timeline"] for row in rows if status["end"] + 25 <= row["sent"] <= status["end"] + 30}
         during = [row for row in rows if status["start"] <= row["sent"] <= status["end"]]
         is_steady = before & after and during
+        if any(hides_the_lock(fault, status) for fault in history["fault"]):
+            continue
         if is_steady and "no-leader " in status["alerts"] and "paused " not in status["alerts"]:
             yield f"status reported no leader at {status['start']:.0f}, while one accepted writes"
 

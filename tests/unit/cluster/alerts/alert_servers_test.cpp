@@ -164,6 +164,18 @@ TEST(AlertServers, ASilentLeaderIsReportedBeforeItsLockExpires)
     EXPECT_EQ(cluster.alert(AlertKind::MemberMissing).value_or(Alert()).host, "pg1");
 }
 
+TEST(AlertServers, ARunningPrimaryIsNamedWhenNoPatroniResponds)
+{
+    LiveCluster cluster;
+    for (HostFacts &host : cluster.facts) {
+        host.patroni.reset();
+        host.patroniCluster.reset();
+    }
+    EXPECT_TRUE(cluster.alert(AlertKind::NoLeader).value_or(Alert()).what.contains("pg1"));
+    cluster.facts["pg1"].live.reset();
+    EXPECT_FALSE(cluster.alert(AlertKind::NoLeader).value_or(Alert{.what = "pg1"}).what.contains("pg1"));
+}
+
 TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
 {
     LiveCluster cluster;
