@@ -4,6 +4,7 @@
 #include "core/plan/summary/plan_summary.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
 #include "core/workflow/deploy/record_deployment.h"
+#include "core/workflow/site/await_peer_update.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -34,6 +35,11 @@ Result<Survey> DeployWorkflow::survey(ClusterSession &session, const std::stop_t
 
 Result<> DeployWorkflow::decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop)
 {
+    const auto look = [&](const std::stop_token &token) {
+        const Result<Survey> current = survey(session, token);
+        return current ? current->facts : snapshot.facts;
+    };
+    awaitPeerUpdate(snapshot, changes_.rotateAuthority, look, stop);
     const Result<Advice> next = applySecretChanges(changes_, snapshot, session);
     if (!next)
         return fail(next.error());
