@@ -21927,6 +21927,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 and %2 were deployed with different hosts, settings, users or passwords</source>
         <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Einstellungen, Benutzern oder Passwörtern bereitgestellt</translation>
     </message>
+    <message>
+        <source>checking again whether the other site, %1, is up to date</source>
+        <translation>prüft erneut, ob der andere Standort, %1, aktuell ist</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>

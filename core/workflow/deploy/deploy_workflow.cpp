@@ -7,6 +7,8 @@
 #include "core/workflow/site/await_peer_update.h"
 #include "core/workflow/workflow_text.h"
 
+#include <utility>
+
 namespace howdah {
 
 WorkflowInfo DeployWorkflow::info(const Project &project) const
@@ -35,11 +37,15 @@ Result<Survey> DeployWorkflow::survey(ClusterSession &session, const std::stop_t
 
 Result<> DeployWorkflow::decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop)
 {
-    const auto look = [&](const std::stop_token &token) {
+    bool hasNotified = false;
+    const auto gatherFacts = [&](const std::stop_token &token) {
+        if (!std::exchange(hasNotified, true))
+            session.notify(WorkflowText::tr("checking again whether the other site, %1, is up to date")
+                               .arg(snapshot.project.peerSite.cluster));
         const Result<Survey> current = survey(session, token);
         return current ? current->facts : snapshot.facts;
     };
-    awaitPeerUpdate(snapshot, changes_.rotateAuthority, look, stop);
+    awaitPeerUpdate(snapshot, changes_.rotateAuthority, gatherFacts, stop);
     const Result<Advice> next = applySecretChanges(changes_, snapshot, session);
     if (!next)
         return fail(next.error());

@@ -7,8 +7,8 @@
 
 namespace howdah {
 
-void awaitPeerUpdate(Snapshot &snapshot, bool rotatesAuthority, const FactLook &look, const std::stop_token &stop,
-                     std::chrono::milliseconds limit)
+void awaitPeerUpdate(Snapshot &snapshot, bool rotatesAuthority, const FactLook &gatherFacts,
+                     const std::stop_token &stop, std::chrono::milliseconds limit)
 {
     const auto refused = [&] { return refusalOfOutdatedPeer(snapshot.project, snapshot.facts, snapshot.inputs, {}); };
     const std::optional<Error> first = refused();
@@ -20,7 +20,7 @@ void awaitPeerUpdate(Snapshot &snapshot, bool rotatesAuthority, const FactLook &
         return;
     const auto end = std::chrono::steady_clock::now() + limit;
     while (refused() && std::chrono::steady_clock::now() < end && pauseFor(limit / 15, stop))
-        snapshot.facts = look(stop);
+        snapshot.facts = gatherFacts(stop);
 }
 
 } // namespace howdah

@@ -2,8 +2,12 @@
 # Waits for a member by asking Patroni itself. Gives up as soon as the cause is certain: a unit
 # that keeps failing, or a PostgreSQL that Patroni cannot start; the journal then says why.
 #
-# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER STALL-SECONDS [ADDRESS]: see awaitMember(). CA is empty without TLS. ANEW says what may be moved aside: what a cut-off
-# bootstrap or copy left, only a copy that was recovered since, or nothing. MEMBER is this one's name if somebody has to lead, too.
+# UNIT PORT PATH CA DATA SCOPE BIN ANEW MEMBER STALL-SECONDS [ADDRESS]: see awaitMember().
+#   CA        empty without TLS
+#   ANEW      which data directory may be moved aside: that of an interrupted bootstrap, that of an interrupted copy, or only such a copy
+#             after Patroni ran crash recovery on it; empty for none
+#   MEMBER    this member's name, if the wait also requires a leader
+#   ADDRESS   of Patroni's REST API; the default is the loopback address
 . core/tools/scripts/data_layout.sh
 . core/tools/scripts/http.sh
 . core/tools/scripts/patroni_python.sh

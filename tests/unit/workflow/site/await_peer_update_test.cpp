@@ -11,17 +11,17 @@ namespace {
 
 class AwaitPeerUpdate : public testing::Test, protected TwoSites {
 protected:
-    /// The report is outdated until the poll with the number `updatedAt`. Returns whether the change is refused afterward.
+    /// The report is outdated until the poll with the number `updatedAt` (0: forever). Returns whether the change is refused afterward.
     bool isRefusedAfterWait(bool rotatesAuthority, int updatedAt)
     {
         report(east, {{"peer_knows", "d0"}});
         Snapshot snapshot{east.project, inputsOf(east), facts, {}, {}};
-        const auto look = [&](const std::stop_token &) {
+        const auto gatherFacts = [&](const std::stop_token &) {
             if (++polls == updatedAt)
                 report(east, {{"peer_knows", siteDigests(snapshot.project, snapshot.inputs).own}});
             return facts;
         };
-        awaitPeerUpdate(snapshot, rotatesAuthority, look, {}, std::chrono::seconds(updatedAt));
+        awaitPeerUpdate(snapshot, rotatesAuthority, gatherFacts, {}, std::chrono::seconds(2));
         return refusalOfOutdatedPeer(snapshot.project, snapshot.facts, snapshot.inputs, {}).has_value();
     }
 
@@ -50,6 +50,7 @@ TEST_F(AwaitPeerUpdate, OtherDeploymentsDoNotWait)
 TEST_F(AwaitPeerUpdate, TheWaitEndsAtItsLimit)
 {
     EXPECT_TRUE(isRefusedAfterWait(true, 0));
+    EXPECT_GT(polls, 0);
 }
 
 } // namespace
