@@ -59,5 +59,5 @@ if [ -L "$data/pg_wal" ]; then ln -sfnT "$(data_part "$data" pg_wal)" "$real.wal
 kept=$data.before-copy-$(date -u +%Y%m%d-%H%M%S)
 [ ! -e "$kept" ] || refuse "$kept already exists"
 move_data_aside "$data" "${kept#"$data"}"
-mv "$fresh" "$data"
+mv -T "$fresh" "$data"
 echo "the old data directory is kept as $kept"

@@ -81,6 +81,7 @@ packaged_clusters() {
         version=${version##*/}
         case $version in *[!0-9.]*) continue ;; esac
         data=$(setting data_directory "$conf/postgresql.conf" "$conf"/conf.d/*.conf)
+        case $data in -*) data=./$data ;; esac # postgres writes these files, and sed has options that run commands
         port=$(setting port "$conf/postgresql.conf" "$conf"/conf.d/*.conf "$data/postgresql.auto.conf")
         start=$(sed -n 's/^[[:space:]]*\(auto\|manual\|disabled\).*/\1/p' "$conf/start.conf" | head -n 1)
         runs='' filled='' databases=''

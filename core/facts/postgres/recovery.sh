@@ -4,6 +4,7 @@
 #
 # What a cluster that is down has left on a host. Goes before facts.sh, whose functions it uses. Reads files; changes nothing.
 . core/tools/scripts/etcdctl.sh
+. core/tools/scripts/is_number.sh
 
 # FUNCTION DIRECTORY…: calls it with them and, where one is not there, with what a restore has renamed it to.
 with_kept() {
@@ -70,18 +71,19 @@ wal_ends() {
         case $version in '' | *[!0-9.]*) continue ;; esac
         for bin in "/usr/lib/postgresql/$version/bin" "/usr/pgsql-$version/bin" "$bin_dir"; do
             [ -x "$bin/pg_waldump" ] || continue
-            control=$(bounded 2 "$bin/pg_controldata" "$dir")
+            control=$(as_postgres timeout -k 1 2 "$bin/pg_controldata" "$dir")
             size=$(control_value 'Bytes per WAL segment')
+            is_number "$size" || size=
             from=$(control_value 'Latest checkpoint location')
             if [ "$(control_value "Latest checkpoint's TimeLineID")" != $((0x$newest)) ]; then
                 first=${first#????????}
                 from=$(printf '%X/%X' $((0x${first%????????})) $((0x${first#????????} * size)))
             fi
             printf '%s\0%s\0%s\0%s\0' "$dir" "$newest" "$from" "$size"
-            runuser -u postgres -- timeout -k 1 25 "$bin/pg_waldump" -q -p "$dir/pg_wal" -t $((0x$newest)) -s "$from" 2>&1 |
+            as_postgres timeout -k 1 25 "$bin/pg_waldump" -q -p "$dir/pg_wal" -t $((0x$newest)) -s "$from" 2>&1 |
                 tail -n 1 | tr -d '\0'
             printf '\0'
-            [ ! -r "$dir/pg_wal/$newest.history" ] || head -c 65536 "$dir/pg_wal/$newest.history" | tr -d '\0'
+            [ ! -r "$dir/pg_wal/$newest.history" ] || as_postgres head -c 65536 "$dir/pg_wal/$newest.history" | tr -d '\0'
             printf '\0'
             break
         done

@@ -149,8 +149,9 @@ void planStartFromBackup(const PlanContext &context, PlanBuilder &plan)
             {{PlanText::tr("withholds these logical replication slots: %1")
                   .arg(slotNames(declared).join(QStringLiteral(", "))),
               advise(PlanText::tr("reset their consumers, and then run %1"), {taskCommand(TaskId::ReleaseSlots)})}});
-    step.diagnoseWith(Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"),
-                                      {context.backupLogDirectory(leader)}));
+    step.diagnoseWith(
+        Command::script(QStringLiteral("tail -n 40 -- \"$1\"/*.log 2>/dev/null"), {context.backupLogDirectory(leader)})
+            .as(QStringLiteral("postgres")));
     plan.add(std::move(step));
 }
 

@@ -28,7 +28,13 @@ data_part() (
 
 # DIRECTORY: the paths of its parts, one on each line.
 data_parts() (
-    for link in $(data_links "$1"); do data_part "$1" "$link"; done
+    for link in $(data_links "$1"); do
+        part=$(data_part "$1" "$link")
+        # A second line would be taken for another path, or for an option.
+        case $part in *'
+'*) layout_error "the target of $1/$link contains a line feed; rename that directory, and correct the link" ;; esac
+        printf '%s\n' "$part"
+    done
 )
 
 # PATH DIRECTORY: whether PATH resolves to DIRECTORY or to something in it.
@@ -37,9 +43,16 @@ resolves_into() {
     return 1
 }
 
+# DIRECTORY LINK PART: whether the link was created by root or by the owner of the part. The owner of DIRECTORY does not show that, because postgres
+# can replace DIRECTORY with a link to one of root's, such as /tmp.
+is_owners_link() {
+    case $(stat -c %u "$1/$2") in 0 | "$(stat -L -c %u "$3")") return 0 ;; esac
+    return 1
+}
+
 # DIRECTORY LINK PART: replaces the link atomically.
 point_link() {
-    ln -sfn "$3" "$1/.howdah-link"
+    ln -sfnT "$3" "$1/.howdah-link"
     chown -h --reference="$1" "$1/.howdah-link"
     mv -T "$1/.howdah-link" "$1/$2"
     sync "$1" "$(dirname "$1/$2")"
@@ -58,6 +71,7 @@ part_obstacle() (
     done
     # The owner of the data chooses where the links point, and must not get root to move other directories.
     [ "$(stat -L -c %u "$part")" = "$(stat -L -c %u "$1")" ] || { echo owner && exit; }
+    is_owners_link "$1" "$2" "$part" || { echo owner && exit; }
     # A tablespace directory can also hold the files of a server of another major version.
     [ "$2" = pg_wal ] || [ "$(find "$part" -mindepth 1 -maxdepth 1 -printf . | wc -c)" -le 1 ] || echo shared
 )
@@ -86,8 +100,9 @@ refuse_shared_parts() (
 suffix_part() (
     part=$(data_part "$1" "$2")
     part=${part%"$3"}
-    if [ ! -e "$part$3" ]; then
+    if [ ! -d "$part$3" ]; then
         [ "$(stat -c %u "$part")" = "$(stat -L -c %u "$1")" ] || layout_error "howdah-error data-part $part (owner)"
+        is_owners_link "$1" "$2" "$part" || layout_error "howdah-error data-part $part (owner)"
         mv -T "$part" "$part$3"
     fi
     [ -d "$part" ] || mkdir -m 700 "$part"
@@ -101,7 +116,11 @@ suffix_part() (
 revert_partial_move() (
     [ -f "$1.moving-in" ] || exit 0
     read -r suffix links <"$1.moving-in" || links=
-    case $suffix$links in */.*) links= ;; esac # postgres can write this file
+    # postgres can write this file, so it counts only if move_data_in could have written it.
+    case $suffix in */* | [!.]* | '') links= ;; esac
+    for link in $links; do
+        case $link in */*/*) links= ;; pg_wal | pg_tblspc/[0-9]*) ;; *) links= ;; esac
+    done
     if [ ! -e "$1" ] && [ -d "$1$suffix" ]; then
         for link in $links; do suffix_part "$1$suffix" "$link" "$suffix"; done
     fi
@@ -136,6 +155,7 @@ move_data_in() (
         if [ -d "$part$2" ]; then
             [ ! -e "$part" ] || is_empty_directory "$part" || layout_error "cannot rename $part$2, because $part is not empty"
             [ "$(stat -L -c %u "$part$2")" = "$(stat -L -c %u "$copy")" ] || layout_error "$part$2 and $copy have different owners"
+            is_owners_link "$copy" "$link" "$part$2" || layout_error "howdah-error data-part $part$2 (owner)"
             links="$links $link"
         else # an interrupted move_data_aside has not reached this part
             [ -d "$copy/$link/" ] || layout_error "cannot rename $copy, because the target of $copy/$link does not exist"

@@ -5,8 +5,8 @@
 
 has_two_repositories() { grep -qs '^repo2-path=' /etc/pgbackrest.conf; }
 
-# Prints the number of the repository that bypass_repository.sh has found to be down.
-bypassed_repository() { sed -n 's/^# Bypassed repository: //p' /etc/pgbackrest.conf; }
+# Prints the number of the repository that bypass_repository.sh has found to be down. postgres can write that file, so only 1 or 2 counts.
+bypassed_repository() { sed -n '/^# Bypassed repository: [12]$/{s/.* //p;q;}' /etc/pgbackrest.conf; }
 
 pgbackrest_user=
 # STANZA: prints the number of the only repository that responds; nothing if both or neither do.

@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # DATA MARKER: fails unless the server in DATA archives a new WAL segment. MARKER exists until it has, so that the next give-back checks again.
 . core/plan/recipes/adoption/old_server.sh
+. core/tools/scripts/is_number.sh
 data=$1 marker=$2
 fail() {
     echo "ERROR: $1" >&2
@@ -24,6 +25,7 @@ while :; do
     [ "$waiting" -gt 0 ] || break
     if [ -n "$last" ] && [ "$waiting" -lt "$last" ]; then before=$(failures) idle=0; fi
     last=$waiting idle=$((idle + 1))
+    is_number "$before" || fail "could not verify archiving: the server in $data did not return a number for pg_stat_archiver.failed_count. See its log, then run give-back again"
     # The archiver tries a segment three times before it pauses.
     if [ "$(failures)" -ge $((before + 3)) ] || [ "$idle" -gt 120 ]; then
         fail "the server in $data is running, but did not archive WAL segment $segment. See its log and check archive_command (for pgBackRest, pg1-path must be $(sql 'SHOW data_directory')), then run give-back again"

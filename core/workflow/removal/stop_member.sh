@@ -1,6 +1,7 @@
 # shellcheck shell=sh
 # UNIT DATA ROLE WATCHDOG: disables and stops Patroni, and shuts PostgreSQL down. Unless ROLE is "leader", refuses a primary.
 . core/resource/scripts/stop_units.sh
+. core/tools/scripts/as_postgres.sh
 unit=$1 data=$2 role=$3 watchdog=$4
 # After a power failure, the file may name another process.
 server_runs() {
@@ -18,7 +19,8 @@ if [ -c "$watchdog" ] && [ "$(stat -c %U "$watchdog")" = postgres ] && grep -qsx
 fi
 
 # A paused Patroni leaves the server running. SIGINT requests a fast shutdown, which still archives the last WAL segment.
-if server_runs; then kill -INT "$pid" || :; fi
+# shellcheck disable=SC2016 # of the inner shell
+if server_runs; then as_postgres sh -c 'kill -INT "$0"' "$pid" || :; fi
 tries=0
 while server_runs; do
     tries=$((tries + 1))

@@ -1,5 +1,6 @@
 # shellcheck shell=sh
 # DATA CLUSTER UNIT check|keep|discard: checks that there is space for a second copy of the data, or stops the member and renames its data.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/data_layout.sh
 data=$1 cluster=$2 unit=$3 mode=$4
 if [ "$mode" = check ]; then
@@ -17,7 +18,8 @@ fi
 server=$(head -n 1 "$data/postmaster.pid" 2>/dev/null) || true
 tries=0
 while [ -n "$server" ] && [ "$(readlink "/proc/$server/cwd")" = "$(readlink -f "$data")" ]; do
-    [ "$tries" -gt 0 ] || kill -INT "$server"
+    # shellcheck disable=SC2016 # of the inner shell
+    [ "$tries" -gt 0 ] || as_postgres sh -c 'kill -INT "$0"' "$server"
     tries=$((tries + 1))
     [ "$tries" -lt 300 ] || { echo "howdah-error data-in-use $data" >&2 && exit 1; }
     sleep 1

@@ -1,9 +1,9 @@
 # shellcheck shell=sh
 # What is asked of a PostgreSQL that was there before: when it is read, and once more right before it is taken over. Run as root, which runs no program
 # that postgres could have named.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/psql.sh
 cd / || exit
-as_postgres() { runuser -u postgres -- "$@"; }
 
 # DATA: sets pid, port and programs of the server that runs there; fails where none does.
 meet() {

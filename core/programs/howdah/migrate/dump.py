@@ -29,7 +29,8 @@ def require_spare_space() -> None:
 
 
 def archive_path(purpose: str) -> str:
-    return "%s/%s_%s" % (os.path.dirname(MEMBER.data), REQUEST["prefix"], purpose)
+    """Root creates this directory, and postgres can write the request."""
+    return "%s/%s_%s" % (os.path.dirname(MEMBER.data), os.path.basename(REQUEST["prefix"]), purpose)
 
 
 def remove_archive(path: str) -> None:
@@ -46,7 +47,7 @@ def new_archive(purpose: str = "dump") -> Iterator[str]:
     remove_archive(path)
     with as_root():
         os.mkdir(path, 0o700)
-        os.chown(path, os.getuid(), os.getgid())
+        os.chown(path, os.getuid(), os.getgid(), follow_symlinks=False)
     try:
         yield path
     finally:

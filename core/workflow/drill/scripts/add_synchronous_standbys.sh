@@ -1,8 +1,9 @@
 # shellcheck shell=sh
 # apply|undo CLUSTER COUNT: sets synchronous_node_count, and restores its value. For start_drill_change.sh.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/patronictl.sh
 config=/etc/patroni_$2.yml saved=$0.saved
-patronictl_wrapper='runuser -u postgres --'
+patronictl_wrapper=as_postgres
 export LC_ALL=C.UTF-8
 set_count() { run_patronictl 30 "$config" edit-config --force --quiet --set "synchronous_node_count=$1"; }
 if [ "$1" = apply ]; then

@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # PORT BIN-DIRECTORY [UNIT]: on the leader, prints "howdah-drill-blocker REASON" if the drill must not start. UNIT is Patroni's, for a crash.
 . core/cluster/server_session.sh
-psql_wrapper='runuser -u postgres --'
+. core/tools/scripts/as_postgres.sh
+psql_wrapper=as_postgres
 cd /
 block() {
     echo "howdah-drill-blocker $1"

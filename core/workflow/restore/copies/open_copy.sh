@@ -4,17 +4,17 @@
 # The server is a standby without a source of WAL, so it writes no WAL and starts no timeline, and the copy stays usable. The unit has no network,
 # and can write only to the copy and its parts. PROGRAM is howdah.server.print_settings; later options override its settings.
 . core/programs/call_program.sh
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/data_layout.sh
 . core/workflow/restore/copies/copy_state.sh
 data=$1 suffix=$2 copy=$1$2 unit=$3 port=$4 custom_bin=$5 seconds=$6
 shift 6
 socket=/run/$unit
-as_postgres() { runuser -u postgres -- env -C / LC_ALL=C "$@"; }
 control_value() { printf '%s\n' "$control" | sed -n "s/^$1: *//p"; }
 
 start_server() {
     refuse_shared_parts "$data" "$suffix"
-    control=$(as_postgres "$bin/pg_controldata" "$copy")
+    control=$(as_postgres env LC_ALL=C "$bin/pg_controldata" "$copy")
     install -d -m 700 -o postgres "$socket"
     settings=$(cd / && call_program "$@")
     # shellcheck disable=SC2086 # no setting has a blank

@@ -1,10 +1,10 @@
 # shellcheck shell=sh
 # DATA VERSION UNIT BIN-DIRECTORY PORT [replay | FILE]: stops and disables Patroni, and stops PostgreSQL, unless DATA is of VERSION already.
 # With "replay", a replica first applies all WAL that it has received. FILE records when the leader was stopped.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/psql.sh
 data=$1 unit=$3 bin=$4
 [ "$(cat "$data/PG_VERSION" 2>/dev/null)" != "$2" ] || exit 0
-as_postgres() { runuser -u postgres -- env -C / "$@"; }
 psql=$bin/psql psql_wrapper=as_postgres
 psql_session /var/run/postgresql "$5"
 
@@ -23,5 +23,5 @@ systemctl stop "$unit" # in a paused cluster, Patroni leaves PostgreSQL running
 if as_postgres "$bin/pg_ctl" -D "$data" status >/dev/null 2>&1; then
     as_postgres "$bin/pg_ctl" -D "$data" -m fast -w -t 600 -s stop
 else
-    rm -f "$data/postmaster.pid" # left by a crash
+    as_postgres rm -f "$data/postmaster.pid" # left by a crash
 fi

@@ -1,9 +1,9 @@
 # shellcheck shell=sh
 # DATA KEPT UNIT INCOMING FROM TO FROM-BIN TO-BIN STANZA FILE…: renames DATA to KEPT, and the copy with the suffix INCOMING to DATA. Without such a
 # copy, the member is left without data. Each FILE gets the programs of version TO.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/data_layout.sh
 incoming=$4 from=$5 to=$6 from_bin=$7 to_bin=$8 stanza=$9
-as_postgres() { runuser -u postgres -- env -C / "$@"; }
 
 replace_programs() {
     shift 9
@@ -46,7 +46,7 @@ case $incoming in .before-upgrade-*)
 esac
 . core/workflow/restore/point_in_time/scripts/rename_data.sh
 if [ "$kept" = "$data.upgrade-linked" ] && [ -d "$kept" ]; then # it shares its files with the new version, and must never be started
-    rm -f "$kept/global/pg_control"
+    as_postgres rm -f "$kept/global/pg_control"
     sync "$kept/global"
 fi
 [ -z "$incoming" ] || move_data_in "$data" "$incoming"

@@ -3,10 +3,11 @@
 #
 # pgBackRest otherwise retries for minutes per file, which would delay every stop, start and promotion of a restore. Archiving still fails,
 # so PostgreSQL keeps the WAL for that repository. A unit removes the override when the repository responds; so does a deployment.
+. core/tools/scripts/as_postgres.sh
 . core/tools/scripts/repositories.sh
 cd /
 [ -z "$(bypassed_repository)" ] || exit 0
-pgbackrest_user='runuser -u postgres --'
+pgbackrest_user=as_postgres
 only=$(only_responding_repository "$1")
 [ -n "$only" ] || exit 0
 down=$((3 - only))

@@ -18,6 +18,7 @@ protected:
     BackupLogs()
     {
         writeProgram(host_.path(), "journalctl", "echo \"journalctl $*\"");
+        writeProgram(host_.path(), "runuser", "shift 3\nexec \"$@\"\n");
         append("prod-archive-push-async.log",
                "2026-03-01 09:59:59.000 P00  ERROR: [103]: unable to find a valid repository:\n"
                "                                    repo1: unable to load info file\n");
