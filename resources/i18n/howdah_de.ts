@@ -10928,6 +10928,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>To keep them, run ALTER TABLE … SET LOGGED first.</source>
         <translation>Um sie zu behalten, führen Sie zuerst ALTER TABLE … SET LOGGED aus.</translation>
     </message>
+    <message>
+        <source>These unlogged tables and sequences are empty afterward: %1.</source>
+        <translation>Diese ungeloggten Tabellen und Sequenzen sind danach leer: %1.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -12068,10 +12072,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>run the checks of howdahctl adopt --check (read-only)</source>
         <translation>Prüfungen von howdahctl adopt --check ausführen (nur Lesen)</translation>
-    </message>
-    <message>
-        <source>poll patronictl list until these members are running: %1</source>
-        <translation>patronictl list abfragen, bis diese Mitglieder laufen: %1</translation>
     </message>
     <message>
         <source>poll etcdctl endpoint health --cluster until all members are healthy</source>
@@ -14000,6 +14000,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>the service of every client beyond pooler.pool_size = %1, which waits in session mode</source>
         <translation>der Dienst für jeden Client über pooler.pool_size = %1 hinaus, der im Sitzungsmodus wartet</translation>
+    </message>
+    <message>
+        <source>poll Patroni&apos;s REST API until these members are running: %1</source>
+        <translation>Patronis REST-API abfragen, bis diese Mitglieder laufen: %1</translation>
     </message>
 </context>
 <context>

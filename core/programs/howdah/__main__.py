@@ -13,7 +13,8 @@ from howdah.server.sandbox import become_postgres
 
 program_module = importlib.import_module("howdah." + sys.argv[1])
 read_order(sys.argv[2], [MEMBER, *program_module.ORDERS])
-become_postgres()
+if MEMBER.patroni_config:  # otherwise there is no member to act for
+    become_postgres()
 try:
     program_module.main()
 except Stop as stop:

@@ -12,6 +12,13 @@ from howdah.rest import Json, Response, Tls, request
 Config = Dict[str, Any]  # the dynamic configuration; a change must keep the keys that Howdah does not know
 DEFAULT_MAXIMUM_LAG = 1 << 20
 
+# The states of a member. Before Patroni 3.0.4, a replica that streams is "running" too.
+RUNNING, STREAMING, STARTING = "running", "streaming", "starting"
+CREATING_REPLICA, INITIALIZING = "creating replica", "initializing new cluster"
+HEALTHY = (RUNNING, STREAMING)
+FAILED_STARTS = ("start failed", "restart failed")
+FAILED = FAILED_STARTS + ("initdb failed", "custom bootstrap failed", "crashed")
+
 
 class Status(NamedTuple):
     """What a member reports about itself. The defaults are those of one that does not respond."""
@@ -33,7 +40,7 @@ class Status(NamedTuple):
     streams_to: List[str] = []
 
     def is_leader(self) -> bool:
-        return self.holds_lock and self.state == "running"
+        return self.holds_lock and self.state == RUNNING
 
     def leads_as(self, role: str) -> bool:
         """The lock alone is not enough: a member holds it before its promotion has ended."""
@@ -48,6 +55,24 @@ class Member(NamedTuple):
     timeline: int = 0
     version: List[int] = []  # of Patroni
     address: str = ""  # HOST:PORT of its PostgreSQL
+
+
+class ListedMember(NamedTuple):
+    name: str
+    role: str
+    state: str
+    host: str = ""
+    port: int = 0
+
+
+class Listing(NamedTuple):
+    """The answer of /cluster. It has no members if Patroni or etcd does not respond."""
+
+    members: List[ListedMember] = []
+    is_paused: bool = False
+
+    def leader(self) -> str:
+        return next((member.name for member in self.members if member.role in ("leader", "standby_leader")), "")
 
 
 class Cluster(NamedTuple):
@@ -107,7 +132,7 @@ def parse_status(body: Json, holds_lock: bool) -> Status:
         replayed_time=parse_timestamp(wal.get("replayed_timestamp") or ""),
         dcs_last_seen=body.get("dcs_last_seen") or 0,
         streams_to=[
-            row.get("application_name") for row in body.get("replication", []) if row.get("state") == "streaming"
+            row.get("application_name") for row in body.get("replication", []) if row.get("state") == STREAMING
         ],
     )
 
@@ -163,6 +188,16 @@ class Api(NamedTuple):
     def status(self) -> Status:
         response = self.send("GET", "/leader")  # every health check has the same body
         return parse_status(response.json(), holds_lock=response.status == 200)
+
+    def listing(self) -> Listing:
+        body = self.send("GET", "/cluster").json()
+        members = [
+            ListedMember(
+                row["name"], row.get("role", ""), row.get("state", ""), row.get("host", ""), row.get("port", 0)
+            )
+            for row in body.get("members", [])
+        ]
+        return Listing(members, bool(body.get("pause")))
 
     def config(self) -> Config:
         response = self.send("GET", "/config")

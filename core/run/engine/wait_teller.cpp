@@ -9,7 +9,7 @@ namespace howdah {
 
 namespace {
 
-/// The words of await_member.sh.
+/// The words of core/programs/howdah/wait.
 QString awaited(const QString &word, const QString &detail)
 {
     if (word == QLatin1String("answer"))

@@ -111,7 +111,8 @@ void addMemberWait(Plan &plan, const Operation &operation, const Project &projec
     if (member == nullptr)
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
-    const Command wait = awaitReplica(project, restAddressOf(project, member->name, {}).host, member->dataDirectory);
+    const Command wait =
+        awaitReplica(project, member->name, restAddressOf(project, member->name, {}).host, member->dataDirectory);
     appendStep(plan, member->name, QStringLiteral("copy"), title).changes.push_back({title, {}, {wait}, {}, {}});
 }
 

@@ -7,12 +7,8 @@ namespace howdah {
 
 // What an update runs on a host besides its package manager. Each asks how things are when its time has come: that may be an hour after the plan.
 
-/// Ends when every other member, or voter, carries its part; fails with who does not.
-[[nodiscard]] Command awaitOtherMembers(const PlanContext &context, const Host &host);
+/// Ends when every etcd member is healthy, and fails with those that are not.
 [[nodiscard]] Command awaitAllVoters(const Project &project);
-
-/// Ends when this member leads, or streams and has replayed nearly all that the leader has: only then could it take over.
-[[nodiscard]] Command awaitCaughtUp(const PlanContext &context, const Host &host);
 
 /// Unless a reboot has started the unit anew since it was marked (UnreadSettings). `verb`: "restart", "reload-or-restart".
 [[nodiscard]] Command startAnew(const QString &verb, const QString &unit);

@@ -1,12 +1,18 @@
 # shellcheck shell=sh
-# On the leader, updates the extensions in all databases.
+# shellcheck disable=SC2090 # libpq reads the backslash
+# PSQL PORT [SOCKET]: on the leader, updates the extensions in all databases.
 #
 # Asked without TimescaleDB's library, which may be gone, and each is updated by a session's first command, as that one wants it. What has no way to
 # the new version, such as pg_repack, has to be dropped and made anew by whoever uses it. Behind a lock that is waited for, everybody else would wait.
 #
 # The session's search path has the schemas of the required extensions, as the update script's has: postgis_tiger_geocoder resets its own to it.
-. core/workflow/update/member_session.sh
+. core/tools/scripts/psql.sh
 . core/facts/member/community_library.sh
+psql=$1
+psql_session "${3:-/var/run/postgresql}" "$2" lc_messages=C
+plain=$PGOPTIONS
+export PGCONNECT_TIMEOUT=5 PGOPTIONS="$plain -c timescaledb.disable_load=on"
+in_database() (PGDATABASE=$1 && run_psql -c "$2" </dev/null)
 # DATABASE VERSION
 require_same_edition() {
     [ -n "$(in_database "$1" "$community_library_sql")" ] || return 0
@@ -15,7 +21,7 @@ require_same_edition() {
     return 1
 }
 
-leads || exit 0
+[ "$(in_database postgres 'SELECT pg_is_in_recovery()' 2>/dev/null)" = f ] || exit 0
 export PGCLIENTENCODING=SQL_ASCII
 databases=$(in_database postgres 'SELECT datname FROM pg_database WHERE datallowconn ORDER BY datname')
 printf '%s\n' "$databases" | while IFS= read -r database; do

@@ -203,17 +203,11 @@ TEST(Destruction, NoDatabaseRepositoryOrClusterIsDropped)
          QStringLiteral("core/plan/recipes/pooler/pooler_role.cpp")});
 }
 
-// Its script does so only while Patroni says that nobody ever led the cluster, and nothing was written after initdb.
+// Only while Patroni reports that the cluster never had a leader, and nothing was written after initdb; see wait_test.py.
 TEST(Destruction, PatronisKeysAreRemovedInOnePlace)
 {
-    expectOnlyIn(QStringLiteral(R"(patronictl (-c|\d+) \S+ remove)"),
-                 {QStringLiteral("core/plan/recipes/patroni/await_member.sh")});
-    QFile file(test::sourcePath() + QStringLiteral("/core/plan/recipes/patroni/await_member.sh"));
-    ASSERT_TRUE(file.open(QIODevice::ReadOnly));
-    const QByteArray text = file.readAll();
-    const qsizetype guard = text.indexOf("nobody_ever_led || fail");
-    EXPECT_GT(guard, 0);
-    EXPECT_GT(text.indexOf("remove \"$scope\""), guard);
+    expectOnlyIn(QStringLiteral(R"re(patronictl (-c|\d+) \S+ remove|"patronictl",.* "remove")re"),
+                 {QStringLiteral("core/programs/howdah/wait/repair.py")});
 }
 
 // recoveryPicture() says what is given up and what is to be typed; its steps copy or rename etcd's data first.

@@ -35,8 +35,7 @@ TEST(HostScript, every_shell_script_is_complete_and_parses)
     for (const QString &name : names) {
         const QString script = hostScript(qPrintable(name));
         EXPECT_FALSE(script.contains(leftover)) << name.toStdString();
-        const char *shell = name == "await_member.sh" ? "bash" : "sh";
-        EXPECT_EQ(runHere(Command::program({shell, "-n"}), script.toUtf8()).err, "") << name.toStdString();
+        EXPECT_EQ(runHere(Command::program({"sh", "-n"}), script.toUtf8()).err, "") << name.toStdString();
     }
 }
 

@@ -3,7 +3,11 @@
 #include "core/plan/plan_text.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/tls_names.h"
+#include "core/tools/host_program.h"
 #include "core/tools/host_script.h"
+
+#include <QJsonArray>
+#include <QUrl>
 
 namespace howdah {
 
@@ -13,15 +17,15 @@ using namespace std::chrono_literals;
 
 constexpr QLatin1String recovered("recovered");
 
-QString pathOf(MemberStart start)
+QString healthCheckOf(MemberStart start)
 {
     switch (start) {
-    case MemberStart::Bootstrap: return QStringLiteral("/primary");
-    case MemberStart::Replica: return QStringLiteral("/replica");
+    case MemberStart::Bootstrap: return QStringLiteral("primary");
+    case MemberStart::Replica: return QStringLiteral("replica");
     case MemberStart::Rejoin:
     case MemberStart::Election: break;
     }
-    return QStringLiteral("/health");
+    return QStringLiteral("health");
 }
 
 QString goalOf(MemberStart start)
@@ -58,56 +62,102 @@ QString shown(const QString &data, MemberStart start, const QString &anew)
     return parts.join(QStringLiteral("; "));
 }
 
-/// `more`: the arguments of the script from BIN on.
-Command awaitMemberCommand(const Project &project, const QString &path, const QString &data, QStringList more,
-                           const QString &address = {})
+QString apiUrl(const Project &project, const QString &address)
 {
-    const QStringList words{QStringLiteral("bash"),
-                            QStringLiteral("-u"),
-                            QStringLiteral("-c"),
-                            hostScript("await_member.sh"),
-                            QStringLiteral("howdah"),
-                            project.patroniUnit(),
-                            QString::number(project.patroni.restPort),
-                            path,
-                            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
-                            data,
-                            project.cluster};
-    more << QString::number(project.thresholds.stallSeconds);
-    if (!address.isEmpty())
-        more << address;
-    return Command::program(words + more).within(noTimeLimit);
+    QUrl url;
+    url.setScheme(project.security.tls ? QStringLiteral("https") : QStringLiteral("http"));
+    url.setHost(address);
+    url.setPort(project.patroni.restPort);
+    return url.toString();
+}
+
+/// The keys that every goal has; see wait/order.py.
+QJsonObject waitOrder(const Project &project, const QString &goal, const QString &member, const QString &data,
+                      const QString &address = QStringLiteral("127.0.0.1"))
+{
+    return {{QStringLiteral("copy"), QString()},
+            {QStringLiteral("bin"), QString()},
+            {QStringLiteral("port"), project.postgres.port},
+            {QStringLiteral("goal"), goal},
+            {QStringLiteral("cluster"), project.cluster},
+            {QStringLiteral("member"), member},
+            {QStringLiteral("unit"), project.patroniUnit()},
+            {QStringLiteral("data"), data},
+            {QStringLiteral("urls"), QJsonArray{apiUrl(project, address)}},
+            {QStringLiteral("authority"), project.security.tls ? tlsAuthorityFile(project.cluster) : QString()},
+            {QStringLiteral("stall_seconds"), project.thresholds.stallSeconds}};
+}
+
+QJsonObject waitOrder(const PlanContext &context, const Host &host, const QString &goal)
+{
+    QJsonObject order = waitOrder(context.project, goal, host.name, context.dataDirectory(host));
+    order.insert(u"bin", context.platformOf(host).binDir);
+    return order;
+}
+
+Command waitProgram(const QJsonObject &order)
+{
+    QStringList arguments = hostProgramArguments("wait.main", order);
+    if (order.contains(u"replaces"))
+        arguments << hostScript("move_incomplete_data.sh");
+    return Command::script(hostScript("run_program.sh"), arguments).within(noTimeLimit);
 }
 
 } // namespace
 
-Command awaitReplica(const Project &project, const QString &address, const QString &data)
+Command awaitReplica(const Project &project, const QString &member, const QString &address, const QString &data)
 {
     // A Patroni that Howdah did not configure may not listen on the loopback address.
-    return awaitMemberCommand(project, pathOf(MemberStart::Rejoin), data, {QString(), QString(), QString()},
-                              project.isForeign() ? address : QString())
+    const QString goal = healthCheckOf(MemberStart::Rejoin);
+    return waitProgram(project.isForeign() ? waitOrder(project, goal, member, data, address)
+                                           : waitOrder(project, goal, member, data))
         .shownAs(goalOf(MemberStart::Replica));
 }
 
-// What an interrupted initdb or base backup left is moved aside once, and never while a program uses it. On the member that creates the cluster,
-// only if Patroni reports that there never was a leader, and there is no later WAL, no user table and no unfinished restore. On any other member,
-// only if its control data cannot be read and there is a leader to copy from.
 Command awaitMember(const PlanContext &context, const Host &host, MemberStart start, bool mayBeginAnew)
 {
-    const Project &project = context.project;
     const QString data = context.dataDirectory(host);
     const FileFact &directory = context.factsOf(host).file(data);
     const bool rejoinsWithData = (start == MemberStart::Rejoin || start == MemberStart::Election)
                                  && directory.kind == FileKind::Directory && !directory.empty;
     const QString anew = !mayBeginAnew                     ? (rejoinsWithData ? QString(recovered) : QString())
                          : start == MemberStart::Bootstrap ? QStringLiteral("bootstrap")
-                                                           : QStringLiteral("copy");
-    const bool copiesSite = start == MemberStart::Bootstrap && hasPeerSite(project);
-    return awaitMemberCommand(
-               project, copiesSite ? QStringLiteral("/standby-leader") : pathOf(start), data,
-               {context.platformOf(host).binDir, anew, start == MemberStart::Election ? host.name : QString()})
+                                                           : QStringLiteral("base-backup");
+    const bool copiesSite = start == MemberStart::Bootstrap && hasPeerSite(context.project);
+    QJsonObject order = waitOrder(context, host, copiesSite ? QStringLiteral("standby-leader") : healthCheckOf(start));
+    if (!anew.isEmpty())
+        order.insert(u"replaces", anew);
+    if (start == MemberStart::Election)
+        order.insert(u"needs_leader", true);
+    return waitProgram(order)
         .within(start == MemberStart::Bootstrap && !copiesSite ? 300s : noTimeLimit)
         .shownAs(shown(data, start, anew));
+}
+
+Command awaitOtherMembers(const PlanContext &context, const Host &host)
+{
+    QJsonObject order = waitOrder(context, host, QStringLiteral("others-running"));
+    QJsonArray urls = order.value(u"urls").toArray();
+    QStringList others;
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        if (member == &host)
+            continue;
+        others << member->name;
+        urls << apiUrl(context.project, member->memberAddress());
+    }
+    order.insert(u"urls", urls);
+    order.insert(u"others", QJsonArray::fromStringList(others));
+    return waitProgram(order).within(3600s).shownAs(
+        PlanText::tr("poll Patroni's REST API until these members are running: %1")
+            .arg(others.join(QStringLiteral(", "))));
+}
+
+Command awaitCaughtUp(const PlanContext &context, const Host &host)
+{
+    QJsonObject order = waitOrder(context, host, QStringLiteral("caught-up"));
+    order.insert(u"live_socket", QStringLiteral("/var/run/postgresql"));
+    return waitProgram(order).shownAs(
+        PlanText::tr("poll pg_stat_wal_receiver until the member is streaming with less than 16 MiB of lag"));
 }
 
 } // namespace howdah

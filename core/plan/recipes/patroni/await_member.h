@@ -5,6 +5,8 @@
 
 namespace howdah {
 
+// The commands of the program that waits for a member: core/programs/howdah/wait.
+
 enum class MemberStart {
     Bootstrap, ///< it makes the cluster, and leads
     Replica,   ///< of a cluster that is made in the same run
@@ -30,6 +32,13 @@ enum class MemberStart {
 
 /// The same wait for a member that is being reinitialized, or was started beside a leader. It moves nothing aside.
 /// Both fail when the copy, the rewind or the replay stops advancing.
-[[nodiscard]] Command awaitReplica(const Project &project, const QString &address, const QString &data);
+[[nodiscard]] Command awaitReplica(const Project &project, const QString &member, const QString &address,
+                                   const QString &data);
+
+/// Ends when every other member is running, and fails with those that are not.
+[[nodiscard]] Command awaitOtherMembers(const PlanContext &context, const Host &host);
+
+/// Ends when this member is the leader, or streams and has replayed nearly all WAL. A delayed replica only has to stream.
+[[nodiscard]] Command awaitCaughtUp(const PlanContext &context, const Host &host);
 
 } // namespace howdah

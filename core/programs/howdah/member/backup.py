@@ -17,6 +17,7 @@ from typing import Dict, List, Optional
 from howdah.member.processes import Process, log, processes
 from howdah.member.settings import Settings, read_settings
 from howdah.member.wal_directory import with_status
+from howdah.patroni import HEALTHY
 from howdah.progress import Activity, Meter, terminate
 
 # pgBackRest's own limits would end a long checkpoint, or the wait for an archiver that is catching up.
@@ -114,7 +115,7 @@ def streaming_replicas(settings: Settings) -> List[str]:
         (member["role"] != "replica", member["lag"], member["name"])
         for member in members
         if member["name"] in settings.backup_replicas and isinstance(member.get("lag"), int)
-        if member.get("state") in ("streaming", "running")
+        if member.get("state") in HEALTHY
     )
     return [name for _, _, name in ranked]
 

@@ -6,7 +6,7 @@ The leader watches the cluster from the start of a fault, and measures every dur
 from typing import Dict, List, NamedTuple, Optional, Tuple
 
 from howdah.member.evidence import FRESH_SECONDS, Evidence, Fault
-from howdah.patroni import Cluster, Status
+from howdah.patroni import RUNNING, Cluster, Status
 
 WATCH_SECONDS = 3  # of a fault, after which the leader watches the cluster
 CANDIDATE_SECONDS = 30  # that a replica must have been healthy
@@ -45,7 +45,7 @@ def electable(view: View) -> List[str]:
         name: status
         for name, status in view.statuses.items()
         if name in cluster.members
-        and (status.state, status.role) == ("running", "replica")
+        and (status.state, status.role) == (RUNNING, "replica")
         and (not cluster.is_synchronous() or name.lower() in cluster.synchronous_standbys)
     }
     if cluster.is_synchronous() and len(voters) <= cluster.quorum:

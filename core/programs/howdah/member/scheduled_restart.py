@@ -8,11 +8,10 @@ from typing import Callable, Dict, List
 
 from howdah.member.processes import log
 from howdah.member.settings import Settings
-from howdah.patroni import api_login, parse_timestamp
+from howdah.patroni import FAILED_STARTS, RUNNING, api_login, parse_timestamp
 from howdah.rest import Json
 
 LEAD_SECONDS = 30  # until then, the DBA may still repair the configuration
-FAILED_STATES = ("start failed", "restart failed")
 
 
 def reason_to_cancel(own: Json, members: List[Json], failures: List[Dict[str, str]]) -> str:
@@ -20,7 +19,7 @@ def reason_to_cancel(own: Json, members: List[Json], failures: List[Dict[str, st
     for failure in failures:
         if failure["program"] == "PostgreSQL":
             return failure["message"]
-    failed = [member["name"] for member in members if member.get("state") in FAILED_STATES]
+    failed = [member["name"] for member in members if member.get("state") in FAILED_STARTS]
     if failed and own.get("pending_restart"):
         return "%s does not start, and the settings that are pending here may be the cause" % failed[0]
     return ""
@@ -34,7 +33,7 @@ class ScheduledRestartWatch:
         patroni = self.settings.patroni()
         own = patroni.send("GET", "/patroni").json()
         due = parse_timestamp(own.get("scheduled_restart", {}).get("schedule", "").replace("T", " "))
-        if not due or due - time.time() > LEAD_SECONDS or own.get("state") != "running":
+        if not due or due - time.time() > LEAD_SECONDS or own.get("state") != RUNNING:
             return
         reason = reason_to_cancel(own, patroni.send("GET", "/cluster").json().get("members", []), self.failures())
         if reason:

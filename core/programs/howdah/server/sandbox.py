@@ -11,15 +11,12 @@ import re
 import subprocess
 from typing import Callable, Dict, Iterator, List
 
-from howdah.server.member import MEMBER
-
 CLONE_NEWNS, MS_RDONLY, MS_REMOUNT, MS_BIND, MS_REC, MS_PRIVATE = 0x20000, 1, 32, 0x1000, 0x4000, 0x40000
 MOUNT_FLAGS = {"nosuid": 2, "nodev": 4, "noexec": 8}  # a remount would clear them
 
 
 def become_postgres() -> None:
-    """An order without Patroni's configuration has no member to act for."""
-    if os.getuid() != 0 or not MEMBER.patroni_config:
+    if os.getuid() != 0:
         return
     account = pwd.getpwnam("postgres")
     os.initgroups(account.pw_name, account.pw_gid)
@@ -31,6 +28,13 @@ def become_postgres() -> None:
 def has_root() -> bool:
     """Whether root privileges can be regained."""
     return os.getuid() != 0 and os.getresuid()[2] == 0
+
+
+def regain_root() -> None:
+    """A preexec_fn for a child that needs root privileges."""
+    if has_root():
+        os.setresuid(0, 0, 0)
+        os.setresgid(0, 0, 0)
 
 
 @contextlib.contextmanager

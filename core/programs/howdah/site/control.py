@@ -18,7 +18,7 @@ from typing import Any, Callable, Optional
 from howdah.member.probes import connect, postmaster_pid
 from howdah.member.processes import log
 from howdah.member.settings import read_settings
-from howdah.patroni import Config, Status, api_login, keys_directory
+from howdah.patroni import STREAMING, Config, Status, api_login, keys_directory
 from howdah.site.state import (
     Peer,
     deployment_of,
@@ -293,7 +293,7 @@ class Control(Site):
     def follow(self) -> None:
         """A logical slot would retain WAL here for ever, because its consumer has moved."""
         wait_until(
-            lambda: self.status().replication_state == "streaming",
+            lambda: self.status().replication_state == STREAMING,
             180,
             Stop("site-not-following " + self.settings.member),
         )

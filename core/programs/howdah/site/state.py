@@ -6,7 +6,7 @@ A site is a standby while its configuration has standby_cluster. The key howdah_
 from typing import Any, Dict, List, NamedTuple, Optional
 
 from howdah.member.settings import PeerSettings
-from howdah.patroni import Config, Status
+from howdah.patroni import STREAMING, Config, Status
 
 STATE = "howdah_site"
 DEPLOYED = "howdah_site_deployment"
@@ -199,9 +199,9 @@ def conditions(config: Config, own: Status, peer: Peer, is_waiting: bool) -> Lis
     state, peer_state = state_of(config), state_of(peer.config)
     if is_standby(config):
         # A WAL receiver notices only after a minute that the primary has lost its power.
-        streams = own.replication_state == "streaming" and bool(peer.writer())
+        streams = own.replication_state == STREAMING and bool(peer.writer())
     elif peer.leader:
-        streams = (peer.leader_in("standby_leader") or Status()).replication_state == "streaming"
+        streams = (peer.leader_in("standby_leader") or Status()).replication_state == STREAMING
     else:
         streams = any(name in peer.servers for name in own.streams_to)
     holds = (

@@ -28,7 +28,7 @@ ORDERS = [UPGRADE, REHEARSAL]
 
 
 def update_extensions(socket: str) -> None:
-    result = run(["sh", "-eu", "-c", REHEARSAL.extensions_script, "howdah", program("psql"), str(MEMBER.port), "", "", ""], HOWDAH_SOCKET=socket)
+    result = run(["sh", "-eu", "-c", REHEARSAL.extensions_script, "howdah", program("psql"), str(MEMBER.port), socket])
     if result.returncode != 0:
         add_finding("extension-update", "", result.stderr.partition("ERROR:")[2] or result.stderr)
 

@@ -10,7 +10,7 @@ import time
 from typing import Any, Callable, Dict, List, Optional
 
 from howdah.order import Order
-from howdah.patroni import local_api
+from howdah.patroni import RUNNING, STARTING, local_api
 from howdah.rest import Response
 from howdah.server.member import MEMBER, patroni_file
 from howdah.upgrade.common import print_report, query_values, run_in_scratch
@@ -42,7 +42,7 @@ def wait_until(condition: Callable[[], Any], failure: str) -> None:
     """Crash recovery does not count toward the limit; the unit's own limit bounds it."""
     deadline = time.monotonic() + START.patience
     while not condition():
-        if read_patroni("/patroni").get("state") == "starting":
+        if read_patroni("/patroni").get("state") == STARTING:
             deadline = time.monotonic() + START.patience
         if time.monotonic() > deadline:
             sys.exit(failure)  # the step looks for the cause in Patroni's log
@@ -71,9 +71,9 @@ def is_primary() -> bool:
 
 def start_as_primary() -> None:
     """A rollback can bring back a replica's data. Patroni could not promote that if the replication password has been rotated since."""
-    if await_answer("/patroni")["state"] not in ("running", "starting"):
+    if await_answer("/patroni")["state"] not in (RUNNING, STARTING):
         print("starting PostgreSQL: " + call_patroni("POST", "/restart", {}).text)
-    wait_until(lambda: read_patroni("/patroni").get("state") == "running", "PostgreSQL does not start")
+    wait_until(lambda: read_patroni("/patroni").get("state") == RUNNING, "PostgreSQL does not start")
     if START.is_rollback:
         query_values("SELECT pg_promote(true, 3600) WHERE pg_is_in_recovery()")
         keep_logins(START.roles, START.pooler_sql)
