@@ -17,7 +17,7 @@ struct StepQuorum {
     int atLeast = 0;
 };
 
-/// The host that a step takes out of service.
+/// The host that a step takes out of service; without a name, the whole cluster.
 struct Interruption {
     QString host;
     QString successor{}; ///< of a switchover, if it is named

@@ -2,6 +2,7 @@
 
 #include "core/base/pause.h"
 #include "core/cluster/operation/conditions.h"
+#include "core/cluster/operation/operation_parts.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -93,6 +94,8 @@ Result<> recheckConditions(const WorkflowInfo &info, const Prepared &prepared, c
 {
     const Interruption interruption = step.interrupts.value_or(Interruption());
     const OperationIntent intent{classOf(info), interruption.host, interruption.successor};
+    if (intent.kind == OperationClass::Repair)
+        return {};
     const std::vector<Loss> accepted = prepared.plan.losses();
     const auto stopsRun = [&](const Condition &condition) {
         return condition.gate == Gate::Refuse
@@ -113,6 +116,26 @@ Result<> recheckConditions(const WorkflowInfo &info, const Prepared &prepared, c
             return fail(refusalFor(*obstacle));
         static_cast<void>(pauseFor(std::chrono::seconds(2), stop));
     }
+}
+
+QStringList interruptedFromStart(const WorkflowInfo &info, const Prepared &prepared)
+{
+    const std::vector<Step> &steps = prepared.plan.steps;
+    const bool deploys = info.name == u"deploy";
+    const bool reportsSteps = std::ranges::any_of(steps, [](const Step &step) { return step.interrupts.has_value(); });
+    if (!deploys && !reportsSteps && info.name != u"restore")
+        return {};
+    const ClusterStatus status = clusterStatus(prepared.project, prepared.facts);
+    if (status.leader.isEmpty())
+        return {};
+    QStringList hosts{noInterruptedHost};
+    for (const Step &step : deploys ? steps : std::vector<Step>()) {
+        const MemberStatus *member = memberOf(status, step.host);
+        if (!step.restarts().isEmpty() || (member != nullptr && !member->state.isHealthy()))
+            hosts << step.host;
+    }
+    hosts.removeDuplicates();
+    return hosts.size() > 1 ? hosts.mid(1) : hosts;
 }
 
 } // namespace howdah

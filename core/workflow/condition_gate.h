@@ -14,4 +14,8 @@ void applyConditions(const WorkflowInfo &info, Prepared &prepared);
 [[nodiscard]] Result<> recheckConditions(const WorkflowInfo &info, const Prepared &prepared, const Step &step,
                                          ClusterSession &session, const std::stop_token &stop);
 
+/// For the locks, before the first step. A deployment works on several hosts at once, so it names all that it interrupts or starts.
+/// Empty if the run can cause alerts on any host from its start.
+[[nodiscard]] QStringList interruptedFromStart(const WorkflowInfo &info, const Prepared &prepared);
+
 } // namespace howdah

@@ -177,6 +177,8 @@ private:
         if (options_.starting)
             options_.starting(prepared.plan);
 
+        if (const QStringList hosts = interruptedFromStart(info_, prepared); !hosts.isEmpty())
+            session_.markInterrupted(hosts, stop_);
         ExecutorOptions limits = options_.limits;
         limits.stallLimit = std::chrono::seconds(prepared.project.thresholds.stallSeconds);
         limits.mayBegin = [this] { return !options_.window.isOver(QDateTime::currentDateTimeUtc()); };

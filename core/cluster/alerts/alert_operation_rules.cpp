@@ -62,11 +62,18 @@ bool isFailedStart(const Alert &alert, const ClusterStatus &status)
            });
 }
 
+bool isOutage(AlertKind kind)
+{
+    using enum AlertKind;
+    return kind == NoLeader || kind == MemberState || kind == MemberMissing || kind == MemberStalled
+           || kind == MemberFenced || kind == HostNotReached;
+}
+
 /// For an operation that interrupts one host at a time.
 bool stepCanCause(const QStringList &interrupted, const Alert &alert, const ClusterStatus &status)
 {
     using enum AlertKind;
-    if (alert.kind == StartFails || alert.kind == QuorumLost)
+    if (alert.kind == StartFails || alert.kind == QuorumLost || interrupted.contains(noInterruptedHost))
         return false;
     if (interrupted.contains(alert.host))
         return true;
@@ -96,7 +103,9 @@ bool canCause(const ClusterOperation &operation, const Alert &alert, const Alert
     const std::optional<OperationReach> needed = reachThatCauses(alert.kind);
     if (!needed || operation.reach < *needed || (operation.isRunning && isFailedStart(alert, input.status)))
         return false;
-    if (!operation.interrupted.isEmpty() && !stepCanCause(operation.interrupted, alert, input.status))
+    // A deployment changes files and settings on every host, but takes down only the members that it names.
+    const bool dependsOnStep = operation.kind != u"deploy" || isOutage(alert.kind);
+    if (dependsOnStep && !operation.interrupted.isEmpty() && !stepCanCause(operation.interrupted, alert, input.status))
         return false;
     if (alert.kind == AlertKind::Paused)
         return operation.reach == OperationReach::Data;
@@ -130,9 +139,9 @@ void addMigration(const AlertInput &input, std::vector<Alert> &found)
     if (!migration)
         return;
     const bool isReady = migration->phase == Ready && (!migration->isOnline() || migration->streams);
-    const bool isOutage = migration->locksSource && migration->phase < Done;
+    const bool stopsClients = migration->locksSource && migration->phase < Done;
     const AlertLevel level = migration->isRunning || isReady ? AlertLevel::Notice
-                             : isOutage                      ? AlertLevel::Problem
+                             : stopsClients                  ? AlertLevel::Problem
                                                              : AlertLevel::Warning;
     Advice next =
         advise(AlertText::tr("Complete it with %1, or abort it."), {taskCommand(TaskId::Migrate, "PROJECT cutover")});

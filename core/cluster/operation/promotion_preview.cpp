@@ -5,10 +5,19 @@
 
 namespace howdah {
 
+QString unloggedOnReplicasText(const ClusterStatus &status)
+{
+    return Words::tr("These unlogged tables and sequences are empty afterward: %1.")
+        .arg(shortList(status.unloggedOnReplicas));
+}
+
 void addUnloggedTables(OperationForecast &forecast, const ClusterStatus &status, const QString &remedy)
 {
     const MemberStatus *leader = memberOf(status, status.leader);
-    if (leader == nullptr || !leader->unloggedTables) {
+    const bool isLeaderUnread = leader == nullptr || !leader->unloggedTables;
+    if (isLeaderUnread && !status.unloggedOnReplicas.isEmpty()) {
+        forecast.warn(unloggedOnReplicasText(status));
+    } else if (isLeaderUnread) {
         forecast.warn(Words::tr("Unlogged tables are emptied. Howdah could not check whether %1 has any.")
                           .arg(leader == nullptr ? status.cluster : leader->name));
     } else if (!leader->unloggedTables->isEmpty()) {

@@ -17,11 +17,12 @@ struct ClusterOperation {
     QString who;            ///< "account@computer"; "" = not recorded
     QDateTime since;        ///< UTC; invalid = not recorded
     OperationReach reach = OperationReach::Nothing;
-    QStringList interrupted{}; ///< the hosts of its current step; empty = not known
+    QStringList interrupted{}; ///< the hosts of its current step; empty = any host
 
     [[nodiscard]] bool canInterrupt(const QString &name) const
     {
-        return reach != OperationReach::Nothing && (member.isEmpty() || member == name);
+        return reach != OperationReach::Nothing && (member.isEmpty() || member == name)
+               && !interrupted.contains(noInterruptedHost);
     }
 };
 

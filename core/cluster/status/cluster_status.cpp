@@ -164,6 +164,8 @@ void addComparison(ClusterStatus &status, const ClusterFacts &facts)
     const auto leader = facts.constFind(status.leader);
     for (MemberStatus &member : status.members) {
         const auto own = facts.constFind(member.name);
+        if (own != facts.constEnd() && own->member && !own->member->unloggedOnReplica.isEmpty())
+            status.unloggedOnReplicas = own->member->unloggedOnReplica;
         if (leader == facts.constEnd() || own == facts.constEnd())
             continue;
         member.differences = compareWithLeader(*own, *leader);
@@ -454,7 +456,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     addReplication(status, facts);
     addWriters(status, facts, project.postgres.port);
     addComparison(status, facts);
-    status.localCommits = localCommitScopes(hostIn(facts, status.leader));
+    status.localCommits = localCommitScopes(facts, status.leader);
     status.logical = logicalReplication(project, status.leader, facts);
     for (MemberStatus &member : status.members) {
         member.ownSlots = ownSlots(hostIn(facts, member.name), permanentSlots);

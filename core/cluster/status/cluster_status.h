@@ -196,7 +196,9 @@ struct ClusterStatus {
     LogicalReplication logical{};
     std::vector<ServiceStatus> services{};
     std::optional<SiteStatus> site{}; ///< absent without another site
-    QStringList localCommits{};       ///< see localCommitScopes()
+    /// All unlogged tables, as a replica or a standby leader lists them. They do not know which have rows.
+    QStringList unloggedOnReplicas{};
+    QStringList localCommits{}; ///< see localCommitScopes()
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

@@ -15,14 +15,18 @@ bool serverCommitsLocally(const HostFacts &leader)
                                              : effective);
 }
 
-QStringList localCommitScopes(const HostFacts &leader)
+QStringList localCommitScopes(const ClusterFacts &facts, const QString &leader)
 {
+    const HostFacts &own = hostIn(facts, leader);
     QStringList scopes;
-    if (serverCommitsLocally(leader))
+    if (serverCommitsLocally(own))
         scopes << ClusterText::tr("the server");
-    if (!leader.live)
+    // The settings of roles and databases are replicated.
+    const auto replica = std::ranges::find_if(facts, [](const HostFacts &host) { return host.live.has_value(); });
+    const std::optional<LivePostgres> &live = own.live || replica == facts.end() ? own.live : replica->live;
+    if (!live)
         return scopes;
-    for (const auto &[role, database] : leader.live->localCommits)
+    for (const auto &[role, database] : live->localCommits)
         scopes << printable(!role.isEmpty()       ? ClusterText::tr("role %1").arg(role)
                             : !database.isEmpty() ? ClusterText::tr("database %1").arg(database)
                                                   : ClusterText::tr("all roles"));

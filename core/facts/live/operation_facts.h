@@ -18,8 +18,11 @@ struct RunFact {
     QString member;            ///< "" = the whole cluster
     QString who;               ///< "account@computer"
     QDateTime since;           ///< UTC
-    QStringList interrupted{}; ///< by its current step; empty = not reported
+    QStringList interrupted{}; ///< by its current step; empty = any host
 };
+
+/// In RunFact::interrupted, for a run that interrupts no host now. It is not a valid name of a host.
+inline constexpr QLatin1String noInterruptedHost("-");
 
 /// The last revision of the deployment record.
 struct DeploymentFact {

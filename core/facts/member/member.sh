@@ -76,8 +76,10 @@ UNION ALL SELECT 'publication' || chr(9) || regexp_replace(current_database() ||
     WHERE EXISTS (SELECT FROM pg_get_replication_slots() WHERE datoid = (SELECT oid FROM pg_database WHERE datname = current_database()))
 UNION ALL SELECT concat_ws(chr(9), 'collation', current_database(), oid::regcollation, collversion, pg_collation_actual_version(oid)) FROM collation_used
     WHERE CASE WHEN NOT pg_is_in_recovery() THEN collversion <> pg_collation_actual_version(oid) END
-UNION ALL SELECT 'unlogged' || chr(9) || regexp_replace(current_database() || '.' || oid::regclass, '[[:cntrl:]]', '?', 'g') FROM pg_class
-WHERE CASE WHEN relpersistence <> 'u' OR pg_is_in_recovery() THEN false
+UNION ALL SELECT CASE WHEN pg_is_in_recovery() THEN 'unlogged-on-replica' ELSE 'unlogged' END || chr(9)
+    || regexp_replace(current_database() || '.' || oid::regclass, '[[:cntrl:]]', '?', 'g') FROM pg_class
+WHERE CASE WHEN relpersistence <> 'u' THEN false
+    WHEN relkind = 'r' AND pg_is_in_recovery() THEN true
     WHEN relkind = 'r' THEN (pg_stat_file(pg_relation_filepath(oid), true)).size > 0
     ELSE relkind = 'S' AND NOT EXISTS (SELECT FROM pg_depend WHERE classid = 'pg_class'::regclass AND objid = pg_class.oid AND deptype IN ('a', 'i')) END;
 \\endif"

@@ -33,6 +33,7 @@ struct MemberFacts {
     std::vector<Requirement> requirements;
     bool complete = false;                   ///< every database was read
     QStringList unloggedTables{};            ///< non-empty ones, and standalone sequences; primary only
+    QStringList unloggedOnReplica{};         ///< all of them: a replica does not know which have rows
     QMap<QString, QString> customSettings{}; ///< name → hash of the value, which may be a secret
     Secret identFile{};                      ///< pg_ident.conf
     QStringList usedMaps{};                  ///< user name maps that pg_hba.conf refers to

@@ -36,6 +36,8 @@ std::optional<MemberFacts> parseMemberFacts(const QByteArray &output)
             facts.requirements.push_back({field(2), field(3), field(4), field(5), field(1)});
         else if (tag == "unlogged")
             facts.unloggedTables << field(1);
+        else if (tag == "unlogged-on-replica")
+            facts.unloggedOnReplica << field(1);
         else if (tag == "custom")
             facts.customSettings.insert(field(1), field(2));
         else if (tag == "map")
@@ -58,6 +60,7 @@ std::optional<MemberFacts> parseMemberFacts(const QByteArray &output)
             facts.collations.push_back({field(1), field(2), field(3), field(4)});
     }
     facts.unloggedTables.sort();
+    facts.unloggedOnReplica.sort();
     return facts;
 }
 

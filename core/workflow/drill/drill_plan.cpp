@@ -174,6 +174,7 @@ private:
             plan_, leader_, drillCrashStep,
             WorkflowText::tr("Kill Patroni and PostgreSQL on %1, and wait for the failover").arg(leader_),
             {crashMemberCommand(project_, drillCrashLimit(context_.before))});
+        plan_.steps.back().interrupts = {leader_};
         change.restarts << project_.patroniUnit();
         change.until = afterDrillRequest(
             promoted,
@@ -196,6 +197,7 @@ private:
                               : change.summary;
             Step &step = appendStep(plan_, leader, QLatin1String(drillSwitchoverStep), title);
             step.changes.push_back(change);
+            step.interrupts = {leader, candidate};
             switchovers_.push_back({step.id, pause, isConditional});
         }
     }

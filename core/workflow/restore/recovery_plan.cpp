@@ -85,6 +85,11 @@ public:
             step.endsUndo = source.act == RecoveryAct::TakeCopy;
             hasLeader = hasLeader || source.act == RecoveryAct::AwaitLeader;
         }
+        const auto first = std::ranges::find_if(plan.steps, [](const Step &step) {
+            return step.uninterruptible || step.id.section(QLatin1Char('/'), 1) == name(RecoveryAct::ReleaseData);
+        });
+        if (first != plan.steps.end())
+            first->interrupts = Interruption();
         if (!plan.steps.empty())
             plan.steps.front().changes.front().losses = picture_.forecast.peril.losses;
         return plan;

@@ -153,9 +153,7 @@ Plan RecoveryWorkflow::plan(const Snapshot &snapshot) const
 /// A recovery is an emergency, and a restore interrupts nothing while it builds its copy next to the live data.
 std::optional<PlannedSilence> RecoveryWorkflow::silence(const Snapshot &, const Plan &plan) const
 {
-    const auto first = std::ranges::find_if(plan.steps, [](const Step &step) {
-        return step.uninterruptible || step.id.section(QLatin1Char('/'), 1) == name(RecoveryAct::ReleaseData);
-    });
+    const auto first = std::ranges::find_if(plan.steps, [](const Step &step) { return step.interrupts.has_value(); });
     QStringList steps;
     std::transform(first, plan.steps.end(), std::back_inserter(steps), std::mem_fn(&Step::id));
     return restore_ && !steps.isEmpty() ? std::optional(PlannedSilence{.steps = steps}) : std::nullopt;

@@ -1,5 +1,6 @@
 #include "core/base/moment.h"
 #include "core/base/task_table.h"
+#include "core/cluster/operation/promotion_preview.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/pooler.h"
 #include "core/workflow/site/site_workflows.h"
@@ -82,8 +83,11 @@ OperationForecast SitePromoteWorkflow::forecast(const Snapshot &snapshot, const 
     seen.warn({cannotFence(project),
                WorkflowText::tr("Until %1 has rejoined, keep clients away from it: it answers queries with old data.")
                    .arg(project.peerSite.cluster)});
-    warnOfPromotion(seen, SiteView(project, snapshot.facts));
-    seen.warn(WorkflowText::tr("Unlogged tables are empty at the promoted site."));
+    const SiteView site(project, snapshot.facts);
+    warnOfPromotion(seen, site);
+    seen.warn(site.status.unloggedOnReplicas.isEmpty()
+                  ? WorkflowText::tr("Unlogged tables are empty at the promoted site.")
+                  : unloggedOnReplicasText(site.status));
     return seen;
 }
 

@@ -114,6 +114,7 @@ void SiteSwitchWorkflow::addDemotion(Plan &plan, const SiteView &from, const Sit
             plan, leader, "demote", WorkflowText::tr("Demote %1; downtime starts").arg(project.cluster),
             {siteControl(project, {QStringLiteral("demote"), standbyLeader}).detached(QStringLiteral("site-demote"))});
         demote.uninterruptible = true;
+        demote.interrupts = Interruption();
         demote.undo = {siteControl(project, {QStringLiteral("cancel-switch")})};
     }
     // The position is in the old site's etcd, so any of its members can read it.

@@ -4,6 +4,7 @@
 #include "core/base/moment.h"
 #include "core/base/task_table.h"
 #include "core/cluster/operation/logical_effects.h"
+#include "core/cluster/operation/promotion_preview.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/record/cluster_record.h"
 #include "core/workflow/upgrade/rotated_passwords.h"
@@ -113,7 +114,10 @@ void addRollbackEffects(OperationForecast &seen, const Snapshot &snapshot, const
     if (!state.rebuilt.isEmpty())
         lines << WorkflowText::tr("These members have no data from before the upgrade, and are reinitialized: %1.")
                      .arg(listOfMembers(state.rebuilt));
-    seen.warn(logicalEffectsOfRestore(clusterStatus(snapshot.project, snapshot.facts).logical));
+    const ClusterStatus status = clusterStatus(snapshot.project, snapshot.facts);
+    seen.warn(logicalEffectsOfRestore(status.logical));
+    if (rollback.isFromReplica)
+        addUnloggedTables(seen, status, WorkflowText::tr("No backup has them; to keep them, dump them first."));
     if (blocksWritesWithout(snapshot.project, state.rebuilt.size()))
         seen.warn(
             WorkflowText::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));

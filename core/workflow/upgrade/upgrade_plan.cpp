@@ -157,6 +157,7 @@ private:
                            {commands_.writeState(UpgradePhase::Starting), commands_.pause(),
                             commands_.writeState(UpgradePhase::Paused), checkpoint(project_)});
         pause.uninterruptible = true;
+        pause.interrupts = Interruption();
         pause.undo = commands_.startLeader(false);
         pause.undo.push_back(commands_.removeState());
     }

@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_table.h"
+#include "core/cluster/operation/promotion_preview.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
@@ -94,6 +95,28 @@ TEST_F(Conditions, ARunningOperationExplainsOnlyTheHostOfItsStep)
     EXPECT_EQ(expected(), "pg3");
     setStates({{"pg3", "start failed"}});
     EXPECT_EQ(expected(), "");
+
+    setStates({{"pg3", "stopped"}});
+    for (HostFacts &host : cluster_.facts)
+        host.operations.deployment.emplace();
+    for (const char *kind : {"deploy", "restore"}) {
+        cluster_.facts["pg1"].operations.runs = {{cluster_.project.cluster, kind, {}, "dba", {}, {noInterruptedHost}}};
+        EXPECT_EQ(expected(), "") << kind;
+        cluster_.facts["pg1"].operations.runs.front().interrupted.clear();
+        EXPECT_EQ(expected(), "pg2 pg3") << kind;
+    }
+}
+
+TEST_F(Conditions, AReplicaTellsWhatTheLeaderCannotAboutData)
+{
+    cluster_.facts.remove("pg1");
+    cluster_.facts["pg2"].live.emplace().localCommits = {{"batch", ""}};
+    cluster_.facts["pg2"].member.emplace().unloggedOnReplica = {"app.public.sessions"};
+    const ClusterStatus status = clusterStatus(cluster_.project, cluster_.facts);
+    EXPECT_TRUE(status.localCommits.join(' ').contains("batch"));
+    OperationForecast forecast;
+    addUnloggedTables(forecast, status);
+    EXPECT_TRUE(forecast.warnings.join(' ').contains("app.public.sessions"));
 }
 
 } // namespace howdah::test::conditions_test
