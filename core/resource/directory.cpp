@@ -1,6 +1,7 @@
 #include "core/resource/directory.h"
 
 #include "core/resource/resource_text.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
@@ -18,6 +19,17 @@ std::vector<Command> madeByOwner(const Directory &wanted, const FileFact &found,
         Command::program({QStringLiteral("install"), QStringLiteral("-d"), QStringLiteral("-m"), octal, wanted.path})
             .as(wanted.maker));
     return commands;
+}
+
+Command madeByRoot(const Directory &wanted, const QString &octal)
+{
+    const Command install =
+        Command::program({QStringLiteral("install"), QStringLiteral("-d"), QStringLiteral("-o"), wanted.owner,
+                          QStringLiteral("-g"), wanted.group, QStringLiteral("-m"), octal, wanted.path});
+    if (wanted.owner == u"root")
+        return install;
+    return Command::script(hostScript("make_directory.sh"), {wanted.owner + u':' + wanted.group, octal, wanted.path})
+        .shownAs(install.shellWords());
 }
 
 } // namespace
@@ -54,9 +66,7 @@ Check Directory::check(const HostFacts &facts) const
     if (maker != QLatin1String("root"))
         change.commands = madeByOwner(*this, found, octal);
     else
-        change.commands.push_back(
-            Command::program({QStringLiteral("install"), QStringLiteral("-d"), QStringLiteral("-o"), owner,
-                              QStringLiteral("-g"), group, QStringLiteral("-m"), octal, path}));
+        change.commands.push_back(madeByRoot(*this, octal));
     return change;
 }
 

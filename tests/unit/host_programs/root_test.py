@@ -257,3 +257,18 @@ def unchecked_numbers(text):
 def test_shell_arithmetic_uses_only_checked_values():
     assert unchecked_numbers('a=$(sql x) b=$(sql y) c=1; read -r _ d; is_number "$b"; echo $((a + b + c + d + $(cat file)))') == {"a", "d", "cat"}
     assert {name: found for name, text in scripts().items() if (found := unchecked_numbers(text))} == UNCHECKED_NUMBERS
+
+
+@needs_root
+@shells
+@pytest.mark.parametrize("below", ["", "/backups"])
+def test_no_directory_of_root_is_given_away_through_a_link(host, shell, below):
+    script = host_script("resource/scripts/make_directory.sh")
+    call("mkdir", host.data)
+    call("ln", "-s", host.bin, host.home / "foreign")
+    call("ln", "-s", host.data, host.home / "own")
+    assert host.run(shell, script, "postgres:postgres", "0750", f"{host.home}/foreign{below}").returncode == 1
+    assert host.bin.owner() == "root" and not (host.bin / "backups").exists()
+    for path in host.home / "own/a b/c", host.root / "new/c":
+        assert host.run(shell, script, "postgres:postgres", "0750", path).returncode == 0
+        assert (path.owner(), path.stat().st_mode & 0o7777, path.parent.stat().st_mode & 0o7777) == ("postgres", 0o750, 0o755)

@@ -198,6 +198,9 @@ void Simulation::runScript(const Step &step, const Command &command)
     static const QRegularExpression restApi("REST.API");
     if (shown.contains(ownerAndMode)) {
         writeFiles(host, command);
+    } else if (shown.startsWith(QLatin1String("install -d -o")) && argv.contains(hostScript("make_directory.sh"))) {
+        host.files.insert(args.last(), directoryOf(args[0].section(':', 0, 0), args[0].section(':', 1),
+                                                   args[1].toInt(nullptr, 8), host.file(args.last()).empty));
     } else if (shown.contains(QLatin1String("/var/lib/howdah/originals"))) {
         EXPECT_EQ(command.user(), "root") << "nobody else can write there";
     } else if (shown.contains(QLatin1String("apt-get install"))) {

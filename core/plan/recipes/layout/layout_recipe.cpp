@@ -131,6 +131,15 @@ void addLeadersDirectories(const PlanContext &context, const Host &host, StepBui
     for (const DataLink &link : undeclaredLinks(context, *context.leader)) {
         if (link.isWal() && !context.project.postgres.walParent.isEmpty())
             continue;
+        // postgres chooses the target, and must not get a directory where only root could create one.
+        if (!link.isOfPostgres || link.target.split(u'/').contains(u".."))
+            step.refuse(refusal("path-conflict",
+                                PlanText::tr("cannot create %1 on %2: on the leader, %3 links to it, but it does not "
+                                             "belong to postgres, or its path contains \"..\"")
+                                    .arg(link.target, host.name, link.name),
+                                PlanText::tr("check the link on %1; if it is correct, give the directory to postgres, "
+                                             "and use its plain path in the link")
+                                    .arg(context.leader->name)));
         const QString missing = missingMount(context, host, link);
         if (link.isWal() && !missing.isEmpty())
             step.refuse(refusal("disk-not-mounted",

@@ -119,4 +119,14 @@ TEST(Layout, a_new_member_needs_the_wal_disk_of_the_leader)
     EXPECT_THAT(refusals(simulation), testing::Not(HasSubstr("/manual")));
 }
 
+TEST(Layout, a_link_of_the_leader_cannot_choose_a_directory_of_root)
+{
+    const auto isRefused = [](const DataLink &link) {
+        return std::ranges::count(growingWith(link).plan().blocked, QString("path-conflict"), &Error::code) > 0;
+    };
+    EXPECT_FALSE(isRefused({"pg_tblspc/16385", "/srv/ts", "/srv/ts", true}));
+    EXPECT_TRUE(isRefused({"pg_tblspc/16385", "/etc/ts", "/etc/ts", true, false}));
+    EXPECT_TRUE(isRefused({"pg_tblspc/16385", "/tmp/a/../../etc/ts", "/tmp/etc/ts", true}));
+}
+
 } // namespace howdah::test::layout_test
