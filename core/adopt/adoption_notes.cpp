@@ -2,6 +2,7 @@
 
 #include "core/plan/recipes/os/locale.h"
 #include "core/project/connection_string.h"
+#include "core/project/secret_parameters.h"
 
 namespace howdah {
 
@@ -52,11 +53,11 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
                       "few seconds of downtime. The address, port and passwords do not change.")
             .arg(server.settings.value(QStringLiteral("server_version")).section(QLatin1Char(' '), 0, 0), server.data,
                  primary.address));
-    noteOf(
-        server.hiddenSettings,
-        AdoptText::tr(
-            "These settings may contain secrets, so they remain on the hosts and are not copied to the project: %1."),
-        adoption);
+    noteOf(server.hiddenSettings,
+           AdoptText::tr(
+               "These settings may contain secrets, so they remain on the hosts and are not copied to the project: %1.")
+               + u' ' + howToSetSecretParameter(),
+           adoption);
     noteOf(server.md5Roles, AdoptText::tr("These roles have MD5 passwords, which will continue to work: %1."),
            adoption);
     noteOf(server.tablespaces,

@@ -1,6 +1,7 @@
 #include "core/adopt/found_server.h"
 
 #include "core/project/hba_line.h"
+#include "core/project/secret_parameters.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -58,6 +59,12 @@ void takeAnswer(const QJsonObject &json, FoundServer &server)
         server.settings.insert(it.key(), it.value().toString());
     server.ownSettings = textsOf(json[u"own"]);
     server.hiddenSettings = textsOf(json[u"hidden"]);
+    for (const QString &name : std::as_const(server.ownSettings)) {
+        if (looksSecret(name, server.settings.value(name))) {
+            server.settings.remove(name);
+            server.hiddenSettings << name;
+        }
+    }
     server.hba = rulesIn(unescapedText(json[u"hba"].toString()));
     server.md5Roles = textsOf(json[u"md5"]);
     server.tablespaces = textsOf(json[u"tablespaces"]);

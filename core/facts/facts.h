@@ -9,6 +9,7 @@
 #include "core/facts/observed.h"
 #include "core/facts/postgres/packaged_cluster.h"
 #include "core/facts/postgres/recovery_facts.h"
+#include "core/facts/postgres/role_rights.h"
 #include "core/facts/postgres/setting_facts.h"
 
 #include <QByteArray>
@@ -109,10 +110,11 @@ struct Listener {
 
 /// A part of a data directory that is stored outside it.
 struct DataLink {
-    QString name;         ///< relative to the data directory: "pg_wal", "pg_tblspc/16385"
-    QString target;       ///< as the link has it
-    QString resolved{};   ///< without symbolic links
-    bool present = false; ///< the target is a directory that is not empty
+    QString name;             ///< relative to the data directory: "pg_wal", "pg_tblspc/16385"
+    QString target;           ///< as the link has it
+    QString resolved{};       ///< without symbolic links
+    bool present = false;     ///< the target is a directory that is not empty
+    bool isOfPostgres = true; ///< who owns the target
     [[nodiscard]] bool isWal() const { return name == QLatin1String("pg_wal"); }
 };
 
@@ -170,7 +172,7 @@ struct PostgresFacts {
     QString poolerFunction{};             ///< the body of the function that PgBouncer calls; "" = not usable
     QString accessRecord{};               ///< JSON: the users and privileges that Howdah has set; "" = none
     QMap<QString, qint64> roleIds{};      ///< only with a record
-    QStringList superusers{};
+    RoleRights rights{};
     QStringList disabledSessions{};              ///< roles that have a session although they cannot log in
     std::vector<LogicalSlotFact> logicalSlots{}; ///< without the temporary ones
 };

@@ -2,6 +2,7 @@
 
 #include "core/import/client_rules.h"
 #include "core/import/import_text.h"
+#include "core/project/secret_parameters.h"
 #include "core/project/validation.h"
 
 #include <QRegularExpression>
@@ -45,6 +46,9 @@ void leaveOutRefused(Gathered &gathered)
         {QStringLiteral("postgres.client_networks"), &postgres.clientNetworks},
         {QStringLiteral("postgres.extensions"), &postgres.extensions},
     };
+    // First, because a finding can quote the value.
+    if (const QStringList secret = removeSecretParameters(gathered.project); !secret.isEmpty())
+        gathered.notes << secretParametersNote(secret);
     QStringList decided;
     std::vector<std::pair<QStringList *, int>> gone;
     for (const Finding &finding : validate(gathered.project)) {

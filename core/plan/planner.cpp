@@ -5,6 +5,7 @@
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/context.h"
 #include "core/plan/member_check/member_check_recipe.h"
+#include "core/plan/new_access/new_access.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
@@ -387,6 +388,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planLostSlots(context, builder);
     planAlerting(context, builder);
     Plan whole = builder.finish(redactor);
+    guardPrivilegedAccess(context, whole);
     protectClientsFromRestarts(context, whole);
     return whole;
 }

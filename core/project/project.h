@@ -161,6 +161,7 @@ struct PostgresSettings {
     std::vector<Database> databases;
     std::vector<LogicalSlot> logicalSlots;
     QMap<QString, QString> parameters; ///< overrides of the computed ones
+    QStringList unmanagedParameters;   ///< a deployment does not remove these from the cluster
     QStringList clientNetworks;        ///< CIDR; who may connect besides the members
     QStringList hba;                   ///< lines of pg_hba.conf, asked before Howdah's own for clients (hba_line.h)
     Listen listen = Listen::Cluster;

@@ -148,7 +148,12 @@ std::vector<MissedChange> Staleness::of(MissedChange::Kind kind) const
 Staleness stalenessOf(const ClusterRecord &record, const DeployedState &state, const ProjectOrigin &origin)
 {
     const std::vector<ProjectSettings> states = statesOf(record);
-    const ProjectSettings ours = settingsOf(state.project);
+    ProjectSettings ours = settingsOf(state.project);
+    for (const QString &name : state.project.postgres.unmanagedParameters) { // a deployment undoes no change of these
+        if (const QString key = QStringLiteral("postgres.parameters.") + name;
+            !ours.contains(key) && states.back().contains(key))
+            ours.insert(key, states.back().value(key));
+    }
     const std::size_t seen = revisionsSeen(record, states, ours, origin);
     Staleness staleness{seen == 0 ? QString() : record.revisions[seen - 1].id, {}};
     for (const QString &key : differingKeys(ours, states.back())) {

@@ -14005,6 +14005,58 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>poll Patroni&apos;s REST API until these members are running: %1</source>
         <translation>Patronis REST-API abfragen, bis diese Mitglieder laufen: %1</translation>
     </message>
+    <message>
+        <source>To prevent this, narrow the rules in postgres.hba.</source>
+        <translation>Um das zu verhindern, schränken Sie die Regeln in postgres.hba ein.</translation>
+    </message>
+    <message>
+        <source>Clients can use the superuser while it owns a database of the project. To prevent this, set another owner for: %1.</source>
+        <translation>Clients können den Superuser verwenden, solange ihm eine Datenbank des Projekts gehört. Um das zu verhindern, legen Sie einen anderen Eigentümer fest für: %1.</translation>
+    </message>
+    <message>
+        <source>the local socket</source>
+        <translation>dem lokalen Socket</translation>
+    </message>
+    <message>
+        <source>%1 without TLS</source>
+        <translation>%1 ohne TLS</translation>
+    </message>
+    <message>
+        <source>%1 without a password</source>
+        <translation>%1 ohne Passwort</translation>
+    </message>
+    <message>
+        <source>possibly %1</source>
+        <translation>möglicherweise %1</translation>
+    </message>
+    <message>
+        <source>physical replication</source>
+        <translation>physische Replikation</translation>
+    </message>
+    <message>
+        <source>%1 can connect to %2 from %3, with superuser or replication privileges.</source>
+        <translation>%1 erhält Zugang zu %2 von %3, mit Superuser- oder Replikationsrechten.</translation>
+    </message>
+    <message>
+        <source>%1 can connect to %2 from %3.</source>
+        <translation>%1 erhält Zugang zu %2 von %3.</translation>
+    </message>
+    <message>
+        <source>the rule that keeps clients from logging in as %1</source>
+        <translation>die Regel, die Clients an der Anmeldung als %1 hindert</translation>
+    </message>
+    <message>
+        <source>lets clients log in as %1, with superuser or replication privileges</source>
+        <translation>erlaubt Clients die Anmeldung als %1, mit Superuser- oder Replikationsrechten</translation>
+    </message>
+    <message>
+        <source>cannot create %1 on %2: on the leader, %3 links to it, but it does not belong to postgres, or its path contains &quot;..&quot;</source>
+        <translation>%1 kann auf %2 nicht erstellt werden: Auf dem Leader verweist %3 darauf, aber es gehört nicht postgres, oder sein Pfad enthält &quot;..&quot;</translation>
+    </message>
+    <message>
+        <source>check the link on %1; if it is correct, give the directory to postgres, and use its plain path in the link</source>
+        <translation>prüfen Sie den Link auf %1; ist er richtig, übertragen Sie das Verzeichnis an postgres und verwenden Sie im Link seinen direkten Pfad</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -14559,6 +14611,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>HAProxy reload</source>
         <translation>Neuladen von HAProxy</translation>
+    </message>
+    <message>
+        <source>New access</source>
+        <translation>Neuer Zugriff</translation>
     </message>
 </context>
 <context>
@@ -17545,6 +17601,17 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>record the current step in the lock</source>
         <translation>den aktuellen Schritt in der Sperre vermerken</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::SecretParameters</name>
+    <message>
+        <source>Set an application&apos;s parameter with ALTER DATABASE … SET, and any other with ALTER SYSTEM on every member.</source>
+        <translation>Setzen Sie den Parameter einer Anwendung mit ALTER DATABASE … SET, jeden anderen mit ALTER SYSTEM auf jedem Mitglied.</translation>
+    </message>
+    <message>
+        <source>These parameters may contain secrets, so they are not copied to the project: %1.</source>
+        <translation>Diese Parameter können Secrets enthalten und werden deshalb nicht in das Projekt kopiert: %1.</translation>
     </message>
 </context>
 <context>
@@ -22639,6 +22706,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Logical replication slots are not copied, so their subscribers must be resynchronized.</source>
         <translation>Logische Replikationsslots werden nicht kopiert, daher müssen ihre Abonnenten neu synchronisiert werden.</translation>
     </message>
+    <message>
+        <source>The cluster keeps the values that it has.</source>
+        <translation>Der Cluster behält seine Werte.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -24642,6 +24713,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Allow at least as many clients as your applications open; idle ones cost little.</source>
         <translation>Erlauben Sie mindestens so viele Clients, wie Ihre Anwendungen öffnen; untätige kosten wenig.</translation>
     </message>
+    <message>
+        <source>%1 may be a secret: everybody can read it who has the project file or its history, or who can reach etcd or Patroni&apos;s REST API, which needs no login</source>
+        <translation>%1 kann ein Secret sein: Lesen kann es jeder, der die Projektdatei oder ihre Historie hat oder etcd oder Patronis REST-API erreicht, die keine Anmeldung verlangt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -25386,6 +25461,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The revert replaces your undeployed edit of %1</source>
         <translation>Das Zurücksetzen ersetzt Ihre nicht bereitgestellte Änderung von %1</translation>
+    </message>
+    <message>
+        <source>New access</source>
+        <translation>Neuer Zugriff</translation>
     </message>
 </context>
 <context>
@@ -27118,6 +27197,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Connection string…</source>
         <translation>Verbindungsangaben…</translation>
     </message>
+    <message>
+        <source>This logs in as the superuser postgres. Give applications a user of their own.</source>
+        <translation>Dies meldet sich als Superuser postgres an. Geben Sie Anwendungen einen eigenen Benutzer.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::DatabaseModel</name>
@@ -27356,10 +27439,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Bei der letzten Prüfung auf der Seite „Hosts“ gefunden.</translation>
     </message>
     <message>
-        <source>You will be asked to confirm what will be erased.</source>
-        <translation>Sie werden aufgefordert zu bestätigen, was gelöscht wird.</translation>
-    </message>
-    <message>
         <source>Repair the backup repository and deploy again, or accept the data loss.</source>
         <translation>Reparieren Sie das Backup-Repository und wiederholen Sie die Bereitstellung, oder akzeptieren Sie den Datenverlust.</translation>
     </message>
@@ -27378,6 +27457,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The secrets are locked.</source>
         <translation>Die Secrets sind gesperrt.</translation>
+    </message>
+    <message>
+        <source>Deployment removes %1</source>
+        <translation>Die Bereitstellung entfernt %1</translation>
+    </message>
+    <message>
+        <source>You will be asked to confirm what will be lost.</source>
+        <translation>Sie müssen bestätigen, was verloren geht.</translation>
     </message>
 </context>
 <context>
@@ -28114,6 +28201,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Settings that differ are listed here.</source>
         <translation>Hier werden abweichende Einstellungen aufgeführt.</translation>
+    </message>
+    <message>
+        <source>It may be a secret, so it is not copied to the project.</source>
+        <translation>Der Wert kann ein Secret sein und wird deshalb nicht in das Projekt kopiert.</translation>
     </message>
 </context>
 <context>
@@ -29378,6 +29469,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Show exactly what runs on the host, with secrets masked</source>
         <translation>Genau anzeigen, was auf dem Host ausgeführt wird, mit maskierten Secrets</translation>
+    </message>
+    <message>
+        <source>Loss: %1</source>
+        <translation>Verlust: %1</translation>
     </message>
 </context>
 <context>
@@ -32531,10 +32626,6 @@ Nicht enthalten: %3.</translation>
         <translation>BLOCKIERT: %1</translation>
     </message>
     <message>
-        <source>data loss: %1</source>
-        <translation>Datenverlust: %1</translation>
-    </message>
-    <message>
         <source>restarts: %1</source>
         <translation>startet neu: %1</translation>
     </message>
@@ -32545,6 +32636,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>If the run fails, undo this step</source>
         <translation>Diesen Schritt rückgängig machen, wenn der Lauf fehlschlägt</translation>
+    </message>
+    <message>
+        <source>loss: %1</source>
+        <translation>Verlust: %1</translation>
     </message>
 </context>
 <context>
@@ -35127,6 +35222,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>These are the remaining steps of the deployment.</source>
         <translation>Dies sind die verbleibenden Schritte der Bereitstellung.</translation>
+    </message>
+    <message>
+        <source>This deployment removes %1</source>
+        <translation>Diese Bereitstellung entfernt %1</translation>
     </message>
 </context>
 <context>

@@ -208,6 +208,9 @@ void ConnectionDialog::follow()
                 tr("This bypasses PgBouncer, which rejects the superuser postgres. Give the database another owner.")
                 + QLatin1Char(' ') + note_->text());
     }
+    if (loginOf(project_, wish()) == u"postgres")
+        note_->setText(tr("This logs in as the superuser postgres. Give applications a user of their own.") + u' '
+                       + note_->text());
     if (const DatabaseUser *user = findUser(project_, wish().user);
         user != nullptr && !user->access.contains(database().name))
         note_->setText(tr("The project gives %1 no access to this database.").arg(user->name) + u' ' + note_->text());

@@ -108,7 +108,7 @@ bool DatabaseModel::setData(const QModelIndex &index, const QVariant &value, int
             }
             database.name = text;
             break;
-        case Owner: database.owner = text; break;
+        case Owner: database.owner = text.isEmpty() ? database.name : text; break; // the superuser only if it is named
         default: database.extensions = FieldBindings::wordsOf(text); break;
         }
     });

@@ -182,7 +182,9 @@ void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate
     QStringList restarted = summary_.restarts;
     if (restarts())
         restarted << tr("PostgreSQL on every member that requires it, one at a time");
-    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')}, {tr("Restarts"), restarted.join(u'\n')}};
+    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')},
+                     {tr("New access"), newAccessLines(summary_).join(u'\n')},
+                     {tr("Restarts"), restarted.join(u'\n')}};
     if (!revert_)
         return;
     preview.facts.push_back({tr("Also deployed"), changeLines(revert_->keptEdits).join(u'\n')});

@@ -354,7 +354,8 @@ Step stepOf(const QString &field)
         if (field.startsWith(QLatin1String(users)))
             return Step::Databases;
     }
-    if (field.startsWith(QLatin1String("postgres.parameters")) || field == QLatin1String("postgres.tuning"))
+    if (field.startsWith(QLatin1String("postgres.parameters")) || field == u"postgres.unmanaged_parameters"
+        || field == QLatin1String("postgres.tuning"))
         return Step::Parameters;
     if (field.startsWith(QLatin1String("backup")))
         return Step::Backups;

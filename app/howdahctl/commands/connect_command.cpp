@@ -92,6 +92,10 @@ int runConnect(const CommonOptions &common, const ConnectOptions &options)
     else if (hasPooler(*project) && !options.direct && options.user.isEmpty())
         tell(QStringLiteral(
             "This bypasses PgBouncer, which rejects the superuser postgres. Give the database another owner."));
+    if (loginOf(*project, wish) == u"postgres")
+        tell(QStringLiteral("WARNING: This logs in as the superuser postgres, who owns database %1. Give applications "
+                            "a user of their own in postgres.users, and name it with --user.")
+                 .arg(database->name));
     if (options.withPassword)
         return secrets ? printWithPassword(*project, *form, wish, *secrets) : report(secrets.error());
     print(text);

@@ -1,5 +1,7 @@
 #include "app/howdahctl/output/plan_text.h"
 
+#include "core/plan/new_access/new_access.h"
+
 #include <QJsonArray>
 #include <QSet>
 
@@ -64,7 +66,8 @@ QString changeText(const Change &change, bool withDiffs)
     for (const QString &restart : change.restarts)
         text += QStringLiteral("      interrupts: %1\n").arg(restart);
     for (const Loss &loss : change.losses) {
-        text += QStringLiteral("      DESTROYS: %1\n").arg(loss.what);
+        text +=
+            QStringLiteral("      %1: %2\n").arg(QLatin1String(loss.hasCommits ? "DESTROYS" : "GIVES UP"), loss.what);
         for (const QString &fact : loss.facts)
             text += QStringLiteral("        %1\n").arg(fact);
     }
@@ -106,6 +109,20 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
     for (const Reduction &reduction : summary.reductions)
         reductions.append(
             QJsonObject{{QStringLiteral("kind"), name(reduction.kind)}, {QStringLiteral("what"), reduction.text}});
+    QJsonArray newAccess;
+    for (const NewLogins &found : summary.newAccess) {
+        QStringList databases = found.databases;
+        const bool replicates = databases.removeOne(QString());
+        QJsonArray sources;
+        for (const NewSource &source : found.sources)
+            sources.append(source.address.isEmpty() ? QStringLiteral("local") : source.address);
+        newAccess.append(QJsonObject{{QStringLiteral("logins"), QJsonArray::fromStringList(found.logins)},
+                                     {QStringLiteral("databases"), QJsonArray::fromStringList(databases)},
+                                     {QStringLiteral("replication"), replicates},
+                                     {QStringLiteral("sources"), sources},
+                                     {QStringLiteral("privileged"), found.isPrivileged},
+                                     {QStringLiteral("what"), newAccessText(found)}});
+    }
     return {{QStringLiteral("headline"), summary.headline},
             {QStringLiteral("changes"), QJsonArray::fromStringList(summary.changes)},
             {QStringLiteral("postgres_version"), summary.postgresVersion},
@@ -118,6 +135,7 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
             {QStringLiteral("restarts"), QJsonArray::fromStringList(summary.restarts)},
             {QStringLiteral("downtime"), QJsonArray::fromStringList(summary.downtime)},
             {QStringLiteral("reductions"), reductions},
+            {QStringLiteral("new_access"), newAccess},
             {QStringLiteral("warnings"), warnings}};
 }
 
@@ -167,6 +185,8 @@ QString reductionsText(const PlanSummary &summary)
     QString text;
     for (const Reduction &reduction : summary.reductions)
         text += QStringLiteral("WARNING: %1: %2\n").arg(titleOf(reduction.kind), reduction.text);
+    for (const QString &line : newAccessLines(summary))
+        text += QStringLiteral("New access: %1\n").arg(line);
     return text;
 }
 

@@ -3,6 +3,7 @@
 #include "core/cluster/config/setting_text.h"
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
+#include "core/project/secret_parameters.h"
 #include "core/project/validation.h"
 
 #include <algorithm>
@@ -106,6 +107,8 @@ void compareFailover(const PatroniSettings &wanted, const QJsonObject &config, s
 bool canHave(Project project, const std::function<void(Project &)> &change, const QString &parameter)
 {
     change(project);
+    if (looksSecret(parameter, project.postgres.parameters.value(parameter)))
+        return false;
     const std::vector<Finding> findings = validate(project);
     return std::none_of(findings.begin(), findings.end(), [&](const Finding &finding) {
         return finding.severity == Severity::Problem
@@ -141,7 +144,9 @@ void compareParameters(const Project &project, const QJsonObject &config, const 
             else
                 into.postgres.parameters.insert(key, value);
         };
-        if (!isComputed || (found.isString() && canHave(project, adopt, it.key())) || found.isDouble())
+        item.isSecret = looksSecret(it.key(), item.found);
+        if (!item.isSecret
+            && (!isComputed || (found.isString() && canHave(project, adopt, it.key())) || found.isDouble()))
             item.adopt = adopt;
         drift.push_back(std::move(item));
     }
@@ -183,9 +188,22 @@ void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonOb
             else
                 into.postgres.parameters.insert(it.key(), textOf(it.value()));
         };
-        if (canHave(project, take, it.key()))
+        if (canHave(project, take, it.key())) {
             take(project);
+        } else if (looksSecret(it.key(), textOf(it.value())) && project.postgres.parameters.remove(it.key()) > 0) {
+            project.postgres.unmanagedParameters << it.key(); // the next deployment would restore the former value
+            project.postgres.unmanagedParameters.removeDuplicates();
+        }
     }
+}
+
+QStringList secretParametersIn(const QJsonObject &changes)
+{
+    const QJsonObject parameters = parametersOf(changes);
+    QStringList names = parameters.keys();
+    names.removeIf(
+        [&](const QString &name) { return parameters[name].isNull() || !looksSecret(name, textOf(parameters[name])); });
+    return names;
 }
 
 std::vector<DriftItem> serverDrift(const Project &project, const SettingsSeen &seen)
@@ -201,6 +219,7 @@ std::vector<DriftItem> serverDrift(const Project &project, const SettingsSeen &s
                        setting.why == UnmetSetting::Why::Overridden};
         const QString value = setting.next.isEmpty() ? setting.inForce : setting.next;
         const auto take = [name = setting.name, value](Project &into) { into.postgres.parameters.insert(name, value); };
+        item.isSecret = looksSecret(setting.name, value);
         if (setting.why != UnmetSetting::Why::AwaitsRestart && !value.isEmpty() && canHave(project, take, setting.name))
             item.adopt = take;
         drift.push_back(std::move(item));

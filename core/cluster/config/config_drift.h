@@ -17,6 +17,7 @@ struct DriftItem {
         apply;       ///< the cluster takes what the project wants; empty = a change of the configuration does not help
     QString cause{}; ///< where the value comes from; "" = from the configuration that all members share
     bool isResetByDeploy = false; ///< the next deployment sets it back, in a step of its own
+    bool isSecret = false;        ///< why `adopt` is empty
 };
 
 /// Where Patroni's dynamic configuration is not what the project says. `deployed`: PostgreSQL's parameters as the next deployment sets them,
@@ -27,6 +28,9 @@ struct DriftItem {
 /// Takes a change of the configuration into the project, as far as a project can have it: the next deployment would set it back. `changes` as
 /// PATCH /config takes them, `after` what came of them.
 void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonObject &after);
+
+/// Those that takeIntoProject() leaves out.
+[[nodiscard]] QStringList secretParametersIn(const QJsonObject &changes);
 
 /// Where a member's PostgreSQL does not go by that configuration, by what the servers themselves tell. Pure.
 [[nodiscard]] std::vector<DriftItem> serverDrift(const Project &project, const SettingsSeen &seen);

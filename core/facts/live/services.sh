@@ -17,7 +17,9 @@ report_links() {
         target=$(readlink "$link")
         resolved=$(bounded "$patience" readlink -m "$link") || resolved=$target
         present=$(bounded "$patience" find "$link/" -mindepth 1 ! -name lost+found -printf yes -quit -o -prune)
-        printf 'link\t%s\t%s\t%s\t%s\n' "${link#"$1"/}" "$target" "$resolved" "$present"
+        owner=$(bounded "$patience" stat -c %U "$link/") || owner=
+        case $link$target$resolved in *[[:cntrl:]]*) link='?' target='?' resolved='?' ;; esac # they would add fields
+        printf 'link\t%s\t%s\t%s\t%s\t%s\n' "${link#"$1"/}" "$target" "$resolved" "$owner" "$present"
     done
 }
 
@@ -106,6 +108,7 @@ pgbackrest_info() {
     esac
 }
 
+role_rights_sql="$(cat core/facts/postgres/role_rights.sql)"
 # What a server compares a password with, and not what would let anybody in: of SCRAM without the last of its keys, of an md5 hash its hash.
 server_sql="
 SELECT jsonb_build_object(
@@ -127,7 +130,7 @@ SELECT jsonb_build_object(
             AND has_schema_privilege(r.oid, n.oid, 'USAGE') AND has_function_privilege(r.oid, p.oid, 'EXECUTE')),
     'access_record', obj_description(to_regnamespace('howdah_access'), 'pg_namespace'),
     'role_ids', (SELECT jsonb_object_agg(rolname, oid::bigint) FROM pg_roles WHERE to_regnamespace('howdah_access') IS NOT NULL),
-    'superusers', (SELECT jsonb_agg(rolname) FROM pg_roles WHERE rolsuper),
+    'rights', ($role_rights_sql),
     'disabled_sessions', (SELECT jsonb_agg(rolname) FROM pg_roles WHERE NOT rolcanlogin AND oid IN (SELECT usesysid FROM pg_stat_activity)),
     'archived', last_archived_wal,
     'failed', CASE WHEN $archive_failing_sql THEN last_failed_wal END)

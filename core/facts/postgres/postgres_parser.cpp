@@ -36,7 +36,7 @@ PostgresFacts serverFacts(const QJsonObject &server)
     const QJsonObject roleIds = server.value(QLatin1String("role_ids")).toObject();
     for (auto it = roleIds.begin(); it != roleIds.end(); ++it)
         facts.roleIds.insert(it.key(), it->toInteger());
-    facts.superusers = strings(server.value(QLatin1String("superusers")));
+    facts.rights = parseRoleRights(server.value(QLatin1String("rights")).toObject());
     facts.disabledSessions = strings(server.value(QLatin1String("disabled_sessions")));
     facts.archivedWal = server.value(QLatin1String("archived")).toString();
     facts.failedWal = server.value(QLatin1String("failed")).toString();
@@ -70,7 +70,8 @@ ControlData controlData(const QByteArray &version, const QByteArray &output)
     control.majorVersion = version.split('.').first().trimmed().toInt();
     for (const QByteArray &line : lines(output)) {
         if (const QByteArrayList fields = line.split('\t'); fields.size() >= 4 && fields[0] == "link") {
-            control.links.push_back({text(fields[1]), text(fields[2]), text(fields[3]), fields.last() == "yes"});
+            control.links.push_back({text(fields[1]), text(fields[2]), text(fields[3]), fields.last() == "yes",
+                                     fields.size() < 6 || fields[4] == "postgres"});
             continue;
         }
         if (line.startsWith("backlog\t")) {
@@ -102,7 +103,21 @@ ControlData controlData(const QByteArray &version, const QByteArray &output)
     return control;
 }
 
+QMap<QString, QStringList> listsByName(const QJsonObject &object)
+{
+    QMap<QString, QStringList> lists;
+    for (auto it = object.begin(); it != object.end(); ++it)
+        lists.insert(it.key(), strings(it.value()));
+    return lists;
+}
+
 } // namespace
+
+RoleRights parseRoleRights(const QJsonObject &json)
+{
+    return {strings(json[u"logins"]), strings(json[u"superusers"]), strings(json[u"replicators"]),
+            listsByName(json[u"groups"].toObject()), listsByName(json[u"connect"].toObject())};
+}
 
 Observed<PostgresFacts> parsePostgres(const QByteArray &body)
 {

@@ -11,4 +11,7 @@ namespace howdah {
 /// Of each data directory three entries: path, PG_VERSION, and the output of pg_controldata or nothing.
 [[nodiscard]] Result<QMap<QString, ControlData>> parseControlData(const QByteArray &body);
 
+/// The result of role_rights.sql.
+[[nodiscard]] RoleRights parseRoleRights(const QJsonObject &json);
+
 } // namespace howdah

@@ -1,6 +1,7 @@
 #include "core/plan/summary/plan_summary.h"
 
 #include "core/base/amount.h"
+#include "core/plan/new_access/new_access.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/os/disk_recipe.h"
 #include "core/plan/restore/clone_recipe.h"
@@ -262,7 +263,16 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
     summarizeChanges(*context, plan, summary);
     summarizeInterruptions(*context, plan, summary);
     summary.reductions = reductionsOf(*context, plan);
+    if (!plan.isEmpty())
+        summary.newAccess = newAccess(*context);
     return summary;
+}
+
+QStringList newAccessLines(const PlanSummary &summary)
+{
+    QStringList lines;
+    std::ranges::transform(summary.newAccess, std::back_inserter(lines), newAccessText);
+    return lines;
 }
 
 std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
@@ -284,6 +294,7 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
         restarts
             << SummaryText::tr("A rolling restart is required afterward, for %1").arg(commaList(summary.awaitRestart));
     std::vector<SummarySection> sections{{SummaryText::tr("Changes"), summary.changes},
+                                         {SummaryText::tr("New access"), newAccessLines(summary), true},
                                          {QStringLiteral("PostgreSQL"), postgres},
                                          {SummaryText::tr("Hosts"), summary.hosts},
                                          {SummaryText::tr("Disks to format"), orNone(diskLines(summary.disks)), true},

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/facts/facts.h"
+#include "core/plan/new_access/new_logins.h"
 #include "core/plan/plan.h"
 #include "core/project/project.h"
 
@@ -48,6 +49,7 @@ struct PlanSummary {
     QStringList downtime;              ///< empty only if the plan is blocked
     std::vector<PlanWarning> warnings; ///< those of validate(), accepted or not, then planWarnings()
     std::vector<Reduction> reductions; ///< in the order of their kinds
+    std::vector<NewLogins> newAccess;  ///< to a running cluster
     QStringList monitoring;
     QStringList failover; ///< the preset, and the expected RTO and RPO
     QStringList users;
@@ -65,6 +67,9 @@ struct PlanSummary {
 
 /// The major version that the project names, or that its package source offers on a host with this OS. 0 = unknown.
 [[nodiscard]] int postgresVersionOn(const Project &project, const OsFacts &os);
+
+/// A sentence for each item of `newAccess`.
+[[nodiscard]] QStringList newAccessLines(const PlanSummary &summary);
 
 struct SummarySection {
     QString title;

@@ -34,17 +34,6 @@ template <typename Special> HbaMatch matchList(const QString &column, const QStr
     return best;
 }
 
-HbaMatch matchDatabase(const QString &column, const HbaConnection &connection)
-{
-    return matchList(column, connection.database, [&](const QString &entry) -> std::optional<HbaMatch> {
-        if (entry == u"samerole" || entry == u"samegroup")
-            return matchGroup(connection.database, connection.user, connection.groups);
-        if (entry == u"sameuser" || entry == u"replication")
-            return matchIf(entry == u"sameuser" && connection.database == connection.user);
-        return std::nullopt;
-    });
-}
-
 HbaMatch matchSource(const QString &column, const QHostAddress &address)
 {
     if (const std::optional<IpNetwork> network = networkOfColumn(column))
@@ -59,6 +48,17 @@ HbaMatch matchUser(const QString &column, const QString &user, const std::option
     return matchList(column, user, [&](const QString &entry) {
         return entry.startsWith(u'+') ? std::optional(matchGroup(entry.mid(1).remove(u'"'), user, groups))
                                       : std::nullopt;
+    });
+}
+
+HbaMatch matchDatabase(const QString &column, const HbaConnection &connection)
+{
+    return matchList(column, connection.database, [&](const QString &entry) -> std::optional<HbaMatch> {
+        if (entry == u"samerole" || entry == u"samegroup")
+            return matchGroup(connection.database, connection.user, connection.groups);
+        if (entry == u"sameuser" || entry == u"replication")
+            return matchIf(entry == u"sameuser" && connection.database == connection.user);
+        return std::nullopt;
     });
 }
 

@@ -17,6 +17,7 @@ struct HbaConnection {
 };
 
 [[nodiscard]] HbaMatch matchUser(const QString &column, const QString &user, const std::optional<QStringList> &groups);
+[[nodiscard]] HbaMatch matchDatabase(const QString &column, const HbaConnection &connection);
 [[nodiscard]] HbaMatch matchRule(const HbaLine &rule, const HbaConnection &connection);
 
 } // namespace howdah

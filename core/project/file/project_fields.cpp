@@ -182,6 +182,7 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"ldap", fieldsOf(postgres.ldap)},
         {"slots", itemsOf(postgres.logicalSlots, fieldsOf)},
         {"parameters", &postgres.parameters},
+        {"unmanaged_parameters", &postgres.unmanagedParameters},
         {"tuning", oneOf(postgres.tuning, {{"basic", Tuning::Basic}, {"scaled", Tuning::Scaled}})},
         {"huge_pages", &postgres.hugePages},
         {"client_networks", &postgres.clientNetworks},

@@ -1,5 +1,7 @@
 #include "core/project/rules/rules.h"
 
+#include "core/project/secret_parameters.h"
+
 #include <QRegularExpression>
 
 namespace howdah::rules {
@@ -109,6 +111,12 @@ void checkParameters(const Project &project, Findings &findings)
                              Text::tr("Write it on one line."));
         else
             checkValue(project, name, it.value(), field, findings);
+        if (looksSecret(name, it.value()))
+            findings.warning("parameter-secret", field,
+                             Text::tr("%1 may be a secret: everybody can read it who has the project file or its "
+                                      "history, or who can reach etcd or Patroni's REST API, which needs no login")
+                                 .arg(name),
+                             Text::tr("Remove the line.") + u' ' + howToSetSecretParameter());
     }
 }
 

@@ -51,6 +51,7 @@ void copySharedSiteSettings(const Project &from, Project &to)
     const QString &named = from.postgres.tablespaceCluster.isEmpty() ? from.cluster : from.postgres.tablespaceCluster;
     to.postgres.tablespaceCluster = named == to.cluster ? QString() : named;
     to.postgres.parameters = own.parameters;
+    to.postgres.unmanagedParameters = own.unmanagedParameters;
     for (const QString &name : sharedSiteParameters()) {
         to.postgres.parameters.remove(name);
         if (from.postgres.parameters.contains(name))

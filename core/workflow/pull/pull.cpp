@@ -4,6 +4,7 @@
 #include "core/facts/gather.h"
 #include "core/plan/context.h"
 #include "core/platform/platform.h"
+#include "core/project/secret_parameters.h"
 #include "core/record/shared_project.h"
 #include "core/run/survey/survey.h"
 #include "core/tools/host_script.h"
@@ -103,6 +104,24 @@ Result<> surveyForPull(Pulled &pulled, const TransportFactory &connect, const QS
     return {};
 }
 
+/// Somebody has typed them into another copy of the project. The cluster keeps them. `own` are those that this copy had.
+void leaveOutSecretParameters(Pulled &pulled, const QMap<QString, QString> &own = {})
+{
+    PostgresSettings &postgres = pulled.project.postgres;
+    QStringList names = postgres.parameters.keys();
+    names.removeIf([&](const QString &name) {
+        const QString value = postgres.parameters.value(name);
+        return value == own.value(name) || !looksSecret(name, value);
+    });
+    if (names.isEmpty())
+        return;
+    for (const QString &name : std::as_const(names))
+        postgres.parameters.remove(name);
+    postgres.unmanagedParameters += names;
+    postgres.unmanagedParameters.removeDuplicates();
+    pulled.notes << secretParametersNote(names) + u' ' + WorkflowText::tr("The cluster keeps the values that it has.");
+}
+
 Result<Pulled> withFilesAndNotes(Pulled pulled, const QStringList &fileKeys, const ClusterFacts &further = {})
 {
     ClusterFacts facts = pulled.facts;
@@ -152,6 +171,7 @@ Result<Pulled> pullRecord(const PullSource &source, ClusterRecord record, Transp
         record = pulled.record.value_or(record);
     }
     pulled.notes << WorkflowText::tr("The project is %1.").arg(revisionText(record.latest()));
+    leaveOutSecretParameters(pulled);
     QStringList keys;
     for (const LocalFile &file : localFilesOf(pulled.project))
         keys << file.key;
@@ -234,6 +254,7 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
     if (!merged)
         return fail(merged.error());
     pulled.project = *merged;
+    leaveOutSecretParameters(pulled, project.postgres.parameters);
     // Their hosts and repositories may hold further secrets.
     if (const Result<> found = keys.isEmpty() ? Result<>() : surveyForPull(pulled, connect, knownHostsFile, stop);
         !found)

@@ -4,6 +4,7 @@
 #include "core/cluster/config/config_drift.h"
 #include "core/cluster/config/config_effect.h"
 #include "core/cluster/config/dynamic_config.h"
+#include "core/project/secret_parameters.h"
 #include "core/workflow/operation/config_guard.h"
 #include "core/workflow/operation/operation_workflow.h"
 #include "ui/theme/fonts.h"
@@ -185,6 +186,9 @@ void ConfigDialog::describe(OperationPreview &preview)
 {
     if (preview.refusal && preview.refusal->code == u"nothing-to-do")
         preview.refusal.reset();
+    if (const QStringList secret = secretParametersIn(std::get<PatchConfig>(operation()).changes);
+        preview.forecast && !secret.isEmpty())
+        preview.forecast->warn(secretParametersNote(secret));
     preview.obstacle = problem_;
     if (problem_.isEmpty() && overtaken_)
         preview.obstacle =

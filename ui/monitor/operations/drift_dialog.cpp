@@ -1,6 +1,7 @@
 #include "ui/monitor/operations/drift_dialog.h"
 
 #include "core/plan/planner.h"
+#include "core/project/secret_parameters.h"
 #include "core/run/survey/survey.h"
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/operations/config_dialog.h"
@@ -128,9 +129,13 @@ void DriftDialog::refresh()
     table_->setRowCount(static_cast<int>(items_.size()));
     for (int i = 0; i < table_->rowCount(); ++i) {
         const DriftItem &item = items_[static_cast<std::size_t>(i)];
+        const QString source = item.cause.isEmpty() ? tr("Patroni’s configuration") : item.cause;
         const QStringList texts{item.setting, item.wanted.isEmpty() ? tr("not set") : item.wanted,
                                 item.found.isEmpty() ? tr("not set") : item.found,
-                                item.cause.isEmpty() ? tr("Patroni’s configuration") : item.cause};
+                                item.isSecret
+                                    ? source + u'\n' + tr("It may be a secret, so it is not copied to the project.")
+                                          + u' ' + howToSetSecretParameter()
+                                    : source};
         for (int column = 0; column < columns; ++column) {
             if (table_->item(i, column) == nullptr)
                 table_->setItem(i, column, new QTableWidgetItem);

@@ -85,10 +85,12 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
         for (const Loss &loss : step.losses())
             gate.items.push_back(
                 {State::Problem,
-                 Words::tr("Deployment erases %1").arg(loss.what),
+                 (loss.hasCommits ? Words::tr("Deployment erases %1") : Words::tr("Deployment removes %1"))
+                     .arg(loss.what),
                  restoresFromBackup(step)
                      ? Words::tr("Repair the backup repository and deploy again, or accept the data loss.")
-                     : Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone."),
+                 : erasesDisks(step) ? Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone.")
+                                     : loss.facts.join(u' '),
                  {},
                  false});
     }
@@ -234,7 +236,7 @@ DeployGate deployGate(const Workspace &workspace, const QDateTime &now)
     gate.open = gate.reason.isEmpty();
     if (gate.open)
         gate.reason = gate.nothingToDo  ? Words::tr("The hosts match the project. Only the verification will run.")
-                      : gate.losses > 0 ? Words::tr("You will be asked to confirm what will be erased.")
+                      : gate.losses > 0 ? Words::tr("You will be asked to confirm what will be lost.")
                                         : Words::tr("You will be asked to confirm the deployment.");
     return gate;
 }

@@ -156,7 +156,8 @@ void ItemView::showItem()
 
     QStringList said;
     if (!item->destroys.isEmpty())
-        said << tr("Data loss: %1").arg(item->destroys.join(QStringLiteral("; ")));
+        said << (item->change == ItemChange::Destroy ? tr("Data loss: %1") : tr("Loss: %1"))
+                    .arg(item->destroys.join(QStringLiteral("; ")));
     if (!item->restarts.isEmpty())
         said << tr("Restarts: %1").arg(item->restarts.join(QStringLiteral(", ")));
     warning_->setText(said.join(QLatin1Char('\n')));

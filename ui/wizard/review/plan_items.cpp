@@ -71,7 +71,7 @@ void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howd
         PlanItem item;
         item.hosts = {step.host};
         item.step = step.title;
-        item.change = change.losses.empty() ? ItemChange::Run : ItemChange::Destroy;
+        item.change = std::ranges::any_of(change.losses, &Loss::hasCommits) ? ItemChange::Destroy : ItemChange::Run;
         item.title = change.summary;
         item.commands = commandsOf(change);
         item.scripts = scriptsOf(change);
@@ -211,7 +211,7 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
         for (const howdah::Change &change : changesOf(step)) {
             lines << QStringLiteral("  * ") + change.summary;
             for (const Loss &loss : change.losses) {
-                lines << QStringLiteral("    ! ") + Words::tr("data loss: %1").arg(loss.what);
+                lines << QStringLiteral("    ! ") + Words::tr("loss: %1").arg(loss.what);
                 for (const QString &fact : loss.facts)
                     lines << QStringLiteral("      ") + fact;
             }

@@ -347,10 +347,9 @@ void ReviewPage::ask()
     QPushButton *go = nullptr;
     QPushButton *cancel = nullptr;
     if (losses > 0) {
-        const bool restores = std::ranges::any_of(shown_->plan.steps, [](const howdah::Step &step) {
-            return restoresFromBackup(step) && !step.losses().empty();
-        });
-        const QString text = restores      ? tr("Deploy and accept the loss")
+        const bool onlyDisks = std::ranges::all_of(
+            shown_->plan.steps, [](const howdah::Step &step) { return erasesDisks(step) || step.losses().empty(); });
+        const QString text = !onlyDisks    ? tr("Deploy and accept the loss")
                              : losses == 1 ? tr("Deploy and erase 1 disk")
                                            : tr("Deploy and erase %n disks", nullptr, losses);
         QStringList lost;
@@ -360,7 +359,9 @@ void ReviewPage::ask()
             facts << sentence(shown_->project, loss.facts.join(QStringLiteral(", ")));
         }
         facts.removeAll(QString());
-        question_->setHeadline(tr("This cannot be undone. It erases %1").arg(lost.join(QStringLiteral("; "))));
+        question_->setHeadline(
+            (onlyDisks ? tr("This cannot be undone. It erases %1") : tr("This deployment removes %1"))
+                .arg(lost.join(QStringLiteral("; "))));
         question_->setDetail((facts << work).join(QLatin1Char('\n')));
         cancel = question_->addButton(tr("Cancel"));
         cancel->setDefault(true);

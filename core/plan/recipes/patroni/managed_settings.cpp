@@ -143,7 +143,7 @@ QStringList managedEntries(const PlanContext &context)
 
 QStringList obsoleteParameters(const PlanContext &context, const std::optional<QJsonObject> &present)
 {
-    const QStringList wanted = wantedParameters(context).keys();
+    const QStringList wanted = wantedParameters(context).keys() + context.project.postgres.unmanagedParameters;
     const QStringList found = parameterEntries(parametersIn(present.value_or(QJsonObject())));
     const QStringList kept = keptLibraries(context).replaceInStrings(QStringLiteral("pg_cron"), QStringLiteral("cron"));
     QStringList entries = managedEntries(context);

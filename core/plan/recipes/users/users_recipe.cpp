@@ -66,7 +66,7 @@ void refuseUnfitRoles(const PlanContext &context, const PostgresFacts *server, c
                     ? PlanText::tr("rename that role; the rotation needs its name")
                     : PlanText::tr(
                         "set adopt: true for the user to keep the role and its password, or choose another name")));
-        for (const QString &superuser : found.superusers) {
+        for (const QString &superuser : found.rights.superusers) {
             if (items.contains(QStringLiteral("member:") + superuser))
                 plan.refuse(refusal("role-conflict",
                                     PlanText::tr("%1 would become a member of the superuser %2").arg(role, superuser),

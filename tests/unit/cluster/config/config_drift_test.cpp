@@ -50,6 +50,22 @@ TEST(ConfigDrift, AChangeIsTakenIntoTheProjectAsFarAsItCanHaveIt)
     EXPECT_EQ(project.postgres.parameters, (QMap<QString, QString>{{"work_mem", "48MB"}}));
 }
 
+TEST(ConfigDrift, ASecretIsNotCopiedAndNotReverted)
+{
+    Project project;
+    project.postgres.parameters = {{"app.api_key", "FAKE-old"}};
+    const QJsonObject changes{
+        {"postgresql", QJsonObject{{"parameters", QJsonObject{{"app.api_key", "FAKE-new"}, {"app.salt", "FAKE-2"}}}}}};
+    const std::vector<DriftItem> drift = configDrift(project, changes);
+    const auto item = std::ranges::find(drift, QString("postgresql.parameters.app.api_key"), &DriftItem::setting);
+    ASSERT_NE(item, drift.end());
+    EXPECT_TRUE(item->isSecret && !item->adopt);
+    EXPECT_EQ(secretParametersIn(changes), (QStringList{"app.api_key", "app.salt"}));
+    takeIntoProject(project, changes, changes);
+    EXPECT_TRUE(project.postgres.parameters.isEmpty());
+    EXPECT_EQ(project.postgres.unmanagedParameters, QStringList{"app.api_key"});
+}
+
 TEST(ConfigDrift, EachItemHasBothWaysOut)
 {
     Project project = newProject();

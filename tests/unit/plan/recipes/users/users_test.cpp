@@ -189,7 +189,7 @@ TEST_F(Users, AnExistingRoleMustBeAdoptedAndNoUserBecomesASuperuser)
     users_.back().adopt = false;
     EXPECT_EQ(codesOf(replan()), QStringList{"role-conflict"});
     users_.back() = {.name = "flyway", .access = {{"app", "owner"}}};
-    server.superusers << "app";
+    server.rights.superusers << "app";
     EXPECT_EQ(codesOf(replan()), QStringList{"role-conflict"});
 }
 
