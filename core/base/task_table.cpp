@@ -116,6 +116,8 @@ std::vector<TaskRow> TaskText::rows()
         {.name = "backup", .id = TaskId::Backup, .title = QT_TR_NOOP("Back up now"),
          .runTitle = QT_TR_NOOP("Backup"),
          .command = "backup", .group = backups, .examples = "backup prod.howdah --type diff --repo 2"},
+        {.name = "restore-point", .runTitle = QT_TR_NOOP("Restore point"),
+         .command = "restore-point", .group = backups, .examples = "restore-point prod.howdah before_release_42"},
         {.name = "verify", .runTitle = QT_TR_NOOP("Restore test"),
          .command = "verify", .group = backups,
          .examples = "verify prod.howdah\n"

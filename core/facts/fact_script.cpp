@@ -94,6 +94,7 @@ QByteArray factScript(const FactRequest &request)
                                        : QStringLiteral("true"));
     head += variable(QStringLiteral("stanza"), request.stanza);
     head += variable(QStringLiteral("former_path"), request.formerPath);
+    head += variable(QStringLiteral("former_cipher"), request.formerCipher);
     head += variable(QStringLiteral("repository_time"), request.repositoryTime);
     head += variable(QStringLiteral("tls"), request.tlsDirectory);
     head += variable(QStringLiteral("live"), request.live ? 1 : 0);

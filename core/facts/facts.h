@@ -173,6 +173,7 @@ struct PostgresFacts {
     QString accessRecord{};               ///< JSON: the users and privileges that Howdah has set; "" = none
     QMap<QString, qint64> roleIds{};      ///< only with a record
     RoleRights rights{};
+    QStringList impairedRoles{};                 ///< Patroni's, if they lack an attribute, a privilege or a setting
     QStringList disabledSessions{};              ///< roles that have a session although they cannot log in
     std::vector<LogicalSlotFact> logicalSlots{}; ///< without the temporary ones
 };
@@ -304,6 +305,7 @@ struct FactRequest {
     QStringList passwordsOf{};   ///< roles; with postgresPort
     QString stanza;              ///< "" = do not ask pgBackRest
     QString formerPath;          ///< list the backups under this path instead
+    QString formerCipher;        ///< with the settings in this directory, if it exists
     QString repositoryTime;      ///< and as they were at this time
     QString
         tlsDirectory; ///< where it holds ca.pem, Patroni and etcd are asked over TLS (project/tls_names.h); "" = never, "/…/*" = any below

@@ -124,11 +124,12 @@ std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostF
                               .arg(wanted.mountPoint, facts.host, mounted->source, device.path),
                           ResourceText::tr("choose another mount point, or set disks.mode to ownership"));
         if (!isOurs(wanted, device))
-            return refuse(
-                "disk-has-data",
-                ResourceText::tr("%1 on %2 is already mounted at %3 with a file system that Howdah did not create (%4)")
-                    .arg(device.path, facts.host, wanted.mountPoint, contentOf(device)),
-                ResourceText::tr("to use the existing file system, set disks.mode to ownership"));
+            return refuse("disk-has-data",
+                          ResourceText::tr("%1 on %2 is already mounted at %3 with a file system that Howdah did not "
+                                           "create for a host of this name (%4)")
+                              .arg(device.path, facts.host, wanted.mountPoint, contentOf(device)),
+                          ResourceText::tr("if you have renamed the host, restore its name; otherwise, to use the "
+                                           "existing file system, set disks.mode to ownership"));
         return std::nullopt;
     }
     const FileFact &below = facts.file(wanted.mountPoint);

@@ -1521,10 +1521,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>etcd ist auf %1 nicht verfügbar</translation>
     </message>
     <message>
-        <source>Check the etcd log on %1.</source>
-        <translation>Prüfen Sie das etcd-Log auf %1.</translation>
-    </message>
-    <message>
         <source>%1: the haproxy service is %2.</source>
         <translation>%1: Der Dienst haproxy ist im Zustand %2.</translation>
     </message>
@@ -3439,6 +3435,58 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Check that port %1 is open between the sites, and that Patroni is running at %2.</source>
         <translation>Prüfen Sie, ob Port %1 zwischen den Standorten offen ist und ob Patroni in %2 läuft.</translation>
+    </message>
+    <message>
+        <source>Repository %1 has the WAL up to %2.</source>
+        <translation>Repository %1 hat das WAL bis %2.</translation>
+    </message>
+    <message>
+        <source>Check the etcd log on %1. If etcd has lost its data there, run %2.</source>
+        <translation>Prüfen Sie das etcd-Protokoll auf %1. Wenn etcd dort seine Daten verloren hat, führen Sie %2 aus.</translation>
+    </message>
+    <message>
+        <source>%1 cannot work as %2 on %3, so a former leader could not rejoin.</source>
+        <translation>%1 kann auf %3 nicht als %2 arbeiten; ein früherer Leader könnte daher nicht wieder beitreten.</translation>
+    </message>
+    <message>
+        <source>%1 cannot connect as %2 to %3, so a replica could not resume streaming.</source>
+        <translation>%1 kann sich nicht als %2 mit %3 verbinden; ein Replikat könnte das Streaming daher nicht fortsetzen.</translation>
+    </message>
+    <message>
+        <source>Run %1, which restores the role&apos;s password, privileges and access rules. If the error names a limit or the network, correct that instead.</source>
+        <translation>Führen Sie %1 aus; das stellt Passwort, Rechte und Zugriffsregeln der Rolle wieder her. Wenn der Fehler ein Limit oder das Netzwerk nennt, beheben Sie stattdessen diese Ursache.</translation>
+    </message>
+    <message>
+        <source>Backups: the %1 backup on %2 failed at %3.</source>
+        <translation>Backups: Das Backup vom Typ %1 auf %2 ist um %3 fehlgeschlagen.</translation>
+    </message>
+    <message>
+        <source>Correct the cause, and repeat the backup with %1.</source>
+        <translation>Beheben Sie die Ursache, und wiederholen Sie das Backup mit %1.</translation>
+    </message>
+    <message>
+        <source>Database %1 is in the project, but not in the cluster.</source>
+        <translation>Die Datenbank %1 steht im Projekt, fehlt aber im Cluster.</translation>
+    </message>
+    <message>
+        <source>A deployment creates it empty. If it was renamed or dropped, correct the project first.</source>
+        <translation>Eine Bereitstellung legt sie leer an. Wenn sie umbenannt oder gelöscht wurde, korrigieren Sie zuerst das Projekt.</translation>
+    </message>
+    <message>
+        <source>%1 lacks the declared replication slot %2.</source>
+        <translation>Auf %1 fehlt der deklarierte Replikationsslot %2.</translation>
+    </message>
+    <message>
+        <source>Patroni cannot create it, so its consumer cannot connect</source>
+        <translation>Patroni kann ihn nicht anlegen; sein Verbraucher kann sich daher nicht verbinden</translation>
+    </message>
+    <message>
+        <source>Patroni has not copied it, so its consumer would lose changes after a failover</source>
+        <translation>Patroni hat ihn nicht kopiert; sein Verbraucher würde daher nach einem Failover Änderungen verlieren</translation>
+    </message>
+    <message>
+        <source>Check Patroni&apos;s log on the leader and on %1. The slot&apos;s database and plugin must exist, and max_replication_slots must have room.</source>
+        <translation>Prüfen Sie das Protokoll von Patroni auf dem Leader und auf %1. Datenbank und Plugin des Slots müssen vorhanden sein, und max_replication_slots muss ausreichen.</translation>
     </message>
 </context>
 <context>
@@ -14057,6 +14105,34 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>check the link on %1; if it is correct, give the directory to postgres, and use its plain path in the link</source>
         <translation>prüfen Sie den Link auf %1; ist er richtig, übertragen Sie das Verzeichnis an postgres und verwenden Sie im Link seinen direkten Pfad</translation>
     </message>
+    <message>
+        <source>Keep the encryption settings of %1</source>
+        <translation>Verschlüsselungseinstellungen von %1 aufbewahren</translation>
+    </message>
+    <message>
+        <source>Only the present members keep their passphrase, so keep the present recovery kit too.</source>
+        <translation>Nur die jetzigen Mitglieder bewahren deren Passphrase auf; behalten Sie daher auch das jetzige Wiederherstellungspaket.</translation>
+    </message>
+    <message>
+        <source>leaves the existing backups in %1, where they no longer expire</source>
+        <translation>lässt die vorhandenen Backups in %1 zurück, wo sie nicht mehr ablaufen</translation>
+    </message>
+    <message>
+        <source>To restore from them, run %1.</source>
+        <translation>Um aus ihnen wiederherzustellen, führen Sie %1 aus.</translation>
+    </message>
+    <message>
+        <source>To restore from them, create a clone with that repository as its source.</source>
+        <translation>Um aus ihnen wiederherzustellen, legen Sie einen Klon mit diesem Repository als Quelle an.</translation>
+    </message>
+    <message>
+        <source>Set the privileges of Patroni&apos;s roles</source>
+        <translation>Rechte der Rollen von Patroni setzen</translation>
+    </message>
+    <message>
+        <source>Give role %1 what Patroni needs</source>
+        <translation>Der Rolle %1 geben, was Patroni benötigt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -16282,6 +16358,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>The packages of %1 stay installed.</source>
         <translation>Die Pakete von %1 bleiben installiert.</translation>
     </message>
+    <message>
+        <source>%1 becomes unmanaged, so the cluster keeps the value %2.</source>
+        <translation>%1 wird nicht mehr verwaltet; der Cluster behält daher den Wert %2.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Recovery</name>
@@ -17052,14 +17132,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>wählen Sie einen anderen Einhängepunkt oder setzen Sie disks.mode auf ownership</translation>
     </message>
     <message>
-        <source>%1 on %2 is already mounted at %3 with a file system that Howdah did not create (%4)</source>
-        <translation>%1 auf %2 ist bereits unter %3 eingehängt, mit einem Dateisystem, das nicht von Howdah erstellt wurde (%4)</translation>
-    </message>
-    <message>
-        <source>to use the existing file system, set disks.mode to ownership</source>
-        <translation>um das vorhandene Dateisystem zu verwenden, setzen Sie disks.mode auf ownership</translation>
-    </message>
-    <message>
         <source>%1 on %2 is not empty: mounting a file system there would hide its contents</source>
         <translation>%1 auf %2 ist nicht leer: Ein dort eingehängtes Dateisystem würde den Inhalt verdecken</translation>
     </message>
@@ -17254,6 +17326,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
 (if this replaces OpenSSL, openssh-server is upgraded with it)</source>
         <translation>dnf -y %1
 (wird dabei OpenSSL ersetzt, erhält auch openssh-server ein Upgrade)</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is already mounted at %3 with a file system that Howdah did not create for a host of this name (%4)</source>
+        <translation>%1 auf %2 ist bereits unter %3 mit einem Dateisystem eingehängt, das Howdah nicht für einen Host dieses Namens angelegt hat (%4)</translation>
+    </message>
+    <message>
+        <source>if you have renamed the host, restore its name; otherwise, to use the existing file system, set disks.mode to ownership</source>
+        <translation>wenn Sie den Host umbenannt haben, stellen Sie seinen Namen wieder her; andernfalls setzen Sie disks.mode auf ownership, um das vorhandene Dateisystem zu verwenden</translation>
     </message>
 </context>
 <context>
@@ -18260,6 +18340,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Events</source>
         <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Restore point</source>
+        <translation>Restore-Punkt</translation>
     </message>
 </context>
 <context>
@@ -22710,6 +22794,58 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The cluster keeps the values that it has.</source>
         <translation>Der Cluster behält seine Werte.</translation>
     </message>
+    <message>
+        <source>Set up backups, and deploy.</source>
+        <translation>Richten Sie Backups ein, und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>the earlier WAL file %1 is missing</source>
+        <translation>die frühere WAL-Datei %1 fehlt</translation>
+    </message>
+    <message>
+        <source>pg_create_restore_point() and pg_switch_wal(); pgbackrest repo-ls until the WAL is there; pgbackrest annotate</source>
+        <translation>pg_create_restore_point() und pg_switch_wal(); pgbackrest repo-ls, bis das WAL vorhanden ist; pgbackrest annotate</translation>
+    </message>
+    <message>
+        <source>Create the restore point</source>
+        <translation>Restore-Punkt anlegen</translation>
+    </message>
+    <message>
+        <source>Wait until its WAL is archived</source>
+        <translation>Warten, bis sein WAL archiviert ist</translation>
+    </message>
+    <message>
+        <source>Create restore point &quot;%1&quot;</source>
+        <translation>Restore-Punkt „%1“ anlegen</translation>
+    </message>
+    <message>
+        <source>The point marks this moment in the WAL. Clients are not interrupted.</source>
+        <translation>Der Punkt markiert diesen Moment im WAL. Clients werden nicht unterbrochen.</translation>
+    </message>
+    <message>
+        <source>Howdah waits up to %1 until every repository has it.</source>
+        <translation>Howdah wartet bis zu %1, bis jedes Repository ihn hat.</translation>
+    </message>
+    <message>
+        <source>restore point &quot;%1&quot; is archived</source>
+        <translation>Restore-Punkt „%1“ ist archiviert</translation>
+    </message>
+    <message>
+        <source>repository %1 (%2): %3</source>
+        <translation>Repository %1 (%2): %3</translation>
+    </message>
+    <message>
+        <source>Repository %1 has the point, but does not list it yet. If a backup is running, it does when that has ended.</source>
+        <translation>Repository %1 hat den Punkt, führt ihn aber noch nicht auf. Wenn gerade ein Backup läuft, geschieht das nach dessen Ende.</translation>
+    </message>
+    <message>
+        <source>restore point &quot;%1&quot; cannot be restored from %2</source>
+        <translation>Restore-Punkt „%1“ kann nicht wiederhergestellt werden aus %2</translation>
+    </message>
+    <message>
+        <source>Find the cause with %1, and create the point again.</source>
+        <translation>Suchen Sie die Ursache mit %1, und legen Sie den Punkt erneut an.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -25755,6 +25891,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Save recovery kit…</source>
         <translation>Wiederherstellungspaket speichern…</translation>
+    </message>
+    <message>
+        <source>Create restore p&amp;oint…</source>
+        <translation>Restore-&amp;Punkt anlegen…</translation>
     </message>
 </context>
 <context>
@@ -30416,6 +30556,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>revert or roll back a change, revisions, who changed</source>
         <translation>Änderung zurücksetzen oder zurücknehmen, Revisionen, wer hat geändert</translation>
     </message>
+    <message>
+        <source>named recovery target, before a release</source>
+        <translation>benanntes Wiederherstellungsziel, vor einem Release</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -31167,6 +31311,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Databases and users</source>
         <translation>Datenbanken und Benutzer</translation>
+    </message>
+    <message>
+        <source>&amp;Create restore point…</source>
+        <translation>Restore-&amp;Punkt anlegen…</translation>
+    </message>
+    <message>
+        <source>Mark this moment, so that you can restore to it by name</source>
+        <translation>Diesen Moment markieren, um später über den Namen dorthin wiederherzustellen</translation>
     </message>
 </context>
 <context>
@@ -34803,6 +34955,29 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::RestorePointDialog</name>
+    <message>
+        <source>Restore point</source>
+        <translation>Restore-Punkt</translation>
+    </message>
+    <message>
+        <source>C&amp;reate</source>
+        <translation>A&amp;nlegen</translation>
+    </message>
+    <message>
+        <source>Create a restore point before a release, so that you can return to this moment by name.</source>
+        <translation>Legen Sie vor einem Release einen Restore-Punkt an, um über den Namen zu diesem Moment zurückkehren zu können.</translation>
+    </message>
+    <message>
+        <source>Name</source>
+        <translation>Name</translation>
+    </message>
+    <message>
+        <source>&amp;Name</source>
+        <translation>Na&amp;me</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::RestoreTestBar</name>
     <message>
         <source>Last successful restore test: %1, took %2</source>
@@ -36667,6 +36842,14 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Before DROP or TRUNCATE</source>
         <translation>Vor DROP oder TRUNCATE</translation>
+    </message>
+    <message>
+        <source>Restore points</source>
+        <translation>Restore-Punkte</translation>
+    </message>
+    <message>
+        <source>Choose a restore point</source>
+        <translation>Restore-Punkt wählen</translation>
     </message>
 </context>
 <context>

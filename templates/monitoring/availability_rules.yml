@@ -171,6 +171,27 @@ groups:
     annotations:
       summary: "[[ $labels.host ]] archives and replays WAL with plain pgBackRest, because Howdah's program cannot start."
       next_step: "Run howdahctl status for the command that shows the error."
+  - alert: login-fails
+    expr: max by (cluster, role, error) (howdah_member_login_fails{{node}}) == 1
+    for: 30s
+    labels: {severity: problem}
+    annotations:
+      summary: "A member cannot work as [[ $labels.role ]] on another one, so it could not rejoin after a failover: [[ $labels.error ]]"
+      next_step: "Deploy to restore the role's password, privileges and access rules. howdahctl status names the members."
+  - alert: slot-missing
+    expr: max by (cluster, host, slot) (howdah_member_slot_missing{{node}}) == 1
+    for: 30s
+    labels: {severity: warning}
+    annotations:
+      summary: "[[ $labels.host ]] lacks the declared replication slot [[ $labels.slot ]]."
+      next_step: "Check Patroni's log on that member and on the leader."
+  - alert: backup-failed
+    expr: max by (cluster, host, repo, type, error) (howdah_member_backup_failed{{node}}) == 1
+    for: 30s
+    labels: {severity: warning}
+    annotations:
+      summary: "The [[ $labels.type ]] backup to repository [[ $labels.repo ]] failed on [[ $labels.host ]]: [[ $labels.error ]]"
+      next_step: "Correct the cause, and run howdahctl backup with --type [[ $labels.type ]] --repo [[ $labels.repo ]]."
   - alert: would-not-start
     expr: max by (cluster, host, service) (howdah_service_would_not_start{{node}}) == 1
     for: 2m

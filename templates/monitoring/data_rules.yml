@@ -3,14 +3,21 @@
 
   # Archiving and backups.
   - alert: archiving
-    expr: howdah:archiving_stopped{{own}}{{unless_standby}}
+    expr: howdah:archiving_stopped{{own}} unless on (cluster, host) howdah_member_repository_down{{node}}{{unless_standby}}
     for: 1m
     labels: {severity: problem}
     annotations:
       summary: "WAL archiving on [[ $labels.host ]] is failing or stalled. WAL files waiting: [[ $value ]]. These changes cannot be restored."
       next_step: "Check the repository, and the pgBackRest and PostgreSQL logs on that host. Do not delete files in pg_wal."
   - alert: archiving
-    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_seconds}}{{unless_standby}}
+    expr: max by (cluster, host, repo) (howdah_member_repository_down{{node}}) == 1
+    for: 1m
+    labels: {severity: problem}
+    annotations:
+      summary: "Repository [[ $labels.repo ]] accepts no WAL from [[ $labels.host ]]. WAL goes on to the other one, but pg_wal grows."
+      next_step: "Run howdahctl status for the error. If the outage will outlast the free space, remove that repository from the project and deploy."
+  - alert: archiving
+    expr: howdah:archive_waiting_seconds{{own}} >= {{archiving_seconds}} unless on (cluster, host) howdah_member_repository_down{{node}}{{unless_standby}}
     for: 1m
     labels: {severity: warning}
     annotations:

@@ -23,7 +23,7 @@ void expectWords(const QString &field, const QStringList &now);
 template <typename Enum> void expectWords(const QString &field)
 {
     QStringList now;
-    for (int value = 0; value < 100; ++value)
+    for (int value = 0; value < 250; ++value)
         now << name(static_cast<Enum>(value));
     expectWords(field, now);
 }

@@ -8,6 +8,7 @@
 #include "ui/document/tasks.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/backups/restore_point_dialog.h"
 #include "ui/monitor/backups/restore_test_dialog.h"
 #include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/drill/drill_dialog.h"
@@ -110,6 +111,8 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
                     [this] { open(new ServiceDialog(workspace_, member_, window_)); });
     backUp =
         make(QStringLiteral("backup"), tr("&Back up now…"), [this] { open(new BackupDialog(workspace_, window_)); });
+    restorePoint = make(QStringLiteral("backup"), tr("&Create restore point…"),
+                        [this] { open(new RestorePointDialog(workspace_, window_)); });
     testRestore = make(QStringLiteral("backup"), tr("Te&st restore…"),
                        [this] { open(new RestoreTestDialog(workspace_, window_)); });
     restore = make(QStringLiteral("edit-undo"), tr("Poin&t-in-time recovery…"), [this] { restoreTo({}); });
@@ -343,6 +346,8 @@ void MonitorActions::updateBackups()
     else if (status.unreachable.contains(status.leader) || project.findHost(status.leader) == nullptr)
         backup.refused = uncheckedLeader(status);
     judge(backUp, backup);
+    backup.title = tr("Mark this moment, so that you can restore to it by name");
+    judge(restorePoint, backup);
     OperationForecast test{tr("Test that the newest backup of %1 can be restored").arg(project.cluster), {}};
     if (project.backup.type == RepositoryType::None)
         test.refused = backup.refused;

@@ -42,6 +42,7 @@ public:
     QAction *addReplica;
     QAction *replaceHost;
     QAction *backUp;
+    QAction *restorePoint;
     QAction *testRestore;
     QAction *restore;
     QAction *recoverTable;

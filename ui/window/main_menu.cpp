@@ -254,10 +254,12 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
          actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
 
     QMenu *backups = addProjectMenu(tr("&Backups"));
-    backups->addActions(
-        {withKeywords(actions.backUp, tr("create a backup")), withKeywords(actions.testRestore, tr("verify a backup")),
-         withKeywords(actions.restore, tr("restore a backup, PITR")),
-         withKeywords(actions.recoverTable, tr("restore a dropped or deleted table, undo")), actions.keptCopies});
+    backups->addActions({withKeywords(actions.backUp, tr("create a backup")),
+                         withKeywords(actions.restorePoint, tr("named recovery target, before a release")),
+                         withKeywords(actions.testRestore, tr("verify a backup")),
+                         withKeywords(actions.restore, tr("restore a backup, PITR")),
+                         withKeywords(actions.recoverTable, tr("restore a dropped or deleted table, undo")),
+                         actions.keptCopies});
     backups->addSeparator();
     QAction *settings = add(*backups, "view-calendar-day", tr("&Repository, schedule and retention"));
     connect(settings, &QAction::triggered, this, [this] { Q_EMIT stepChosen(Step::Backups); });

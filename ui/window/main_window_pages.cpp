@@ -100,6 +100,7 @@ void MainWindow::makeSetup()
     backups_ = new BackupView(*workspace_);
     stack_->addWidget(backups_);
     connect(backups_, &BackupView::backupRequested, monitor_->actions().backUp, &QAction::trigger);
+    connect(backups_, &BackupView::pointRequested, monitor_->actions().restorePoint, &QAction::trigger);
     connect(backups_, &BackupView::testRequested, monitor_->actions().testRestore, &QAction::trigger);
     connect(backups_, &BackupView::restoreRequested, &monitor_->actions(), &MonitorActions::restoreTo);
     connect(backups_, &BackupView::copiesRequested, monitor_->actions().keptCopies, &QAction::trigger);

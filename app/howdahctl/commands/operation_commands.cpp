@@ -2,6 +2,7 @@
 
 #include "app/howdahctl/commands/drill/drill_command.h"
 #include "app/howdahctl/commands/operate.h"
+#include "app/howdahctl/commands/restore_point_command.h"
 #include "app/howdahctl/commands/revert_command.h"
 #include "app/howdahctl/commands/verify_command.h"
 #include "app/howdahctl/exit_code.h"
@@ -245,6 +246,7 @@ void OperationCommands::addRecords()
     backup->add_option("--repo", given_.backupRepository, "Repository: 1, or 2 for backup.second (default: 1)")
         ->check(CLI::Range(1, 2));
     backup->callback([this] { code_ = makeBackup(common_, given_.backupType, given_.backupRepository); });
+    addRestorePointCommand(app_, arguments_, common_, code_);
     addVerifyCommand(app_, arguments_, common_, code_);
 
     CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");

@@ -8,6 +8,7 @@
 #include "core/base/pause.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/remote/polling.h"
 
 #include <QDeadlineTimer>
@@ -27,6 +28,7 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
         all.insert(QStringLiteral("alerts"), toJson(alerts));
         all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
+        all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {

@@ -5,6 +5,7 @@
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_estimate.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/unit_state.h"
 #include "core/project/availability/pooler.h"
@@ -215,6 +216,10 @@ QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
                         .arg(from.toString(Qt::ISODate), to.toString(Qt::ISODate));
         if (!window.missing.isEmpty())
             text += QStringLiteral("  not beyond that, because WAL file %1 is missing\n").arg(window.missing);
+        std::vector<RestorePoint> points = restorePointsOf(status.withOnlyRepository(test.repository));
+        points.resize(std::min<std::size_t>(points.size(), 5));
+        for (const RestorePoint &point : points)
+            text += QStringLiteral("  restore point \"%1\" of %2\n").arg(point.name, point.time.toString(Qt::ISODate));
         text += test.lastPassed
                     ? QStringLiteral("  restore test passed at %1: %2\n")
                           .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed))

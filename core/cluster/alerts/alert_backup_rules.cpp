@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/member_report.h"
 #include "core/facts/live/repository_access.h"
 #include "core/project/backup_options.h"
 #include "core/project/calendar.h"
@@ -66,6 +67,7 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
     const qint64 now = facts.clock / 1000; // of the host, as the other times are
     const qint64 waits = live.waitingSince > 0 ? now - live.waitingSince : 0;
     const bool fails = !live.failedWal.isEmpty();
+    const SeparateArchiving separate = memberReport(sight.input.project.cluster, facts).separate;
     if (live.inRecovery || (!fails && waits < sight.limits.archivingLate))
         return;
     const int files = live.waitingToArchive.value_or(0);
@@ -93,10 +95,18 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
                                          "after the last archived WAL file cannot be restored")
                          : AlertText::tr("WAL is being generated faster than it can be archived"),
                 wayToArchive(sight.input.project, host, facts));
-    if (const int stalled = stalledRepository(sight.input.status); stalled != 0 && stands) {
+    if (const int stalled = separate.down != 0 ? separate.down : stalledRepository(sight.input.status);
+        stalled != 0 && stands) {
         alert.cause = AlertText::tr("repository %1 (%2) is not receiving WAL; pg_wal grows until both repositories "
                                     "have every WAL file")
                           .arg(QString::number(stalled), locationText(repositoryOf(sight.input.project, stalled)));
+        if (!separate.error.isEmpty())
+            alert.cause += QStringLiteral(" (%1)").arg(separate.error);
+        if (separate.completeUntil > 0)
+            alert.what += u' '
+                          + AlertText::tr("Repository %1 has the WAL up to %2.")
+                                .arg(3 - stalled)
+                                .arg(momentText(QDateTime::fromSecsSinceEpoch(separate.completeUntil)));
         alert.next += QLatin1Char(' ')
                       + AlertText::tr("If the outage will outlast the free space, remove that repository from the "
                                       "project and deploy.");

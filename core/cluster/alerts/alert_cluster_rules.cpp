@@ -351,15 +351,16 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
     }
     const QString who = silent.join(QStringLiteral(", "));
     const bool areAllReached = std::ranges::all_of(etcd.voters, &EtcdVoterStatus::reached);
-    found.push_back(about(AlertKind::QuorumWeak, AlertLevel::Warning,
-                          etcd.spare() == 0
-                              ? AlertText::tr("%1 of %2 etcd members are healthy. One more failure loses quorum.")
-                                    .arg(etcd.healthy())
-                                    .arg(all)
-                              : AlertText::tr("%1 of %2 etcd members are healthy.").arg(etcd.healthy()).arg(all),
-                          AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, silent),
-                          areAllReached ? AlertText::tr("Check the etcd log on %1.").arg(who)
-                                        : AlertText::tr("Make sure that etcd and its host are running: %1.").arg(who)));
+    found.push_back(about(
+        AlertKind::QuorumWeak, AlertLevel::Warning,
+        etcd.spare() == 0 ? AlertText::tr("%1 of %2 etcd members are healthy. One more failure loses quorum.")
+                                .arg(etcd.healthy())
+                                .arg(all)
+                          : AlertText::tr("%1 of %2 etcd members are healthy.").arg(etcd.healthy()).arg(all),
+        AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, silent),
+        areAllReached ? advise(AlertText::tr("Check the etcd log on %1. If etcd has lost its data there, run %2."),
+                               {who, taskCommand(TaskId::Recover)})
+                      : Advice(AlertText::tr("Make sure that etcd and its host are running: %1.").arg(who))));
 }
 
 } // namespace howdah

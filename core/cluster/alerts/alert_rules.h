@@ -66,6 +66,7 @@ void addData(const AlertSight &sight, std::vector<Alert> &found);
 void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Replication slots that are invalidated or retain too much WAL.
 void addSlotAlerts(const AlertSight &sight, std::vector<Alert> &found);
+void addProtectionAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Withheld slots, and subscriptions that fail or can lose rows.
 void addLogicalAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Sequences near their limit, MD5 passwords, settings that endanger data.

@@ -59,6 +59,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addData(sight, found);
         addTransactionAlerts(sight, found);
         addSlotAlerts(sight, found);
+        addProtectionAlerts(sight, found);
         addLogicalAlerts(sight, found);
         addDatabaseAlerts(sight, found);
         addServers(sight, found);

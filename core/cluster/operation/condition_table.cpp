@@ -23,12 +23,14 @@ ConditionRow conditionRow(AlertKind kind)
     case PromotionStalled: return {Refuse, Warn, Allow, Warn, Warn};
     case NoLeader: return {Refuse, Refuse, Warn, Warn, Warn};
     case StartFails: return {Warn, Warn, Confirm, Warn, Confirm};
+    case LoginFails: return {Confirm, Confirm, Warn, Warn, Confirm};
     case NoConnections: return {Confirm, Allow, Allow, Warn, Warn};
     case MemberMissing:
     case MemberState: return {Warn, Warn, Allow, Warn, Warn};
     case Lag:
     case Timeline:
     case SlotLost:
+    case SlotMissing:
     case ReplayPaused:
     case DamagedData:
     case Watchdog: return {Warn, Allow, Allow, Allow, Allow};
@@ -44,7 +46,7 @@ ConditionRow conditionRow(AlertKind kind)
     case SequenceLimit: case Md5Password: case UnsafeSetting: case CheckIncomplete: case PendingRestart: case Setting:
     case ConfigFile: case MemberDiffers: case ConnectionsUsed: case PortTaken: case NotAtBoot: case OutdatedPostgres:
     case OutdatedPatroni: case OutdatedCode: case MixedVersions: case BackupMissing: case BackupOverdue:
-    case BackupTimer: case BackupFallback: case RestoreTime: case BackupDamaged: case BackupIncomplete:
+    case BackupTimer: case BackupFailed: case DatabaseMissing: case BackupFallback: case RestoreTime: case BackupDamaged: case BackupIncomplete:
     case ArchiveGap: case ArchiveTimeline: case RestoreTestFailed: case RestoreTestSkipped: case RestoreTestOverdue:
     case RepositoryUnreadable: case DiskFilling: case RestoreSpace: case ClockSkew: case CertificateEnds: case Paused:
     case Balancer: case OutOfRotation: case PoolerDown: case PoolerWaiting: case PoolerPaused: case PoolerClients:
@@ -79,8 +81,9 @@ std::optional<OperationClass> operationClassOf(QStringView name)
           "remove",       "repair-access", "give-back",    "decommission", "site-promote", "site-withdraw",
           "site-release", "site-rejoin",   "migrate-abort"}},
         {OperationClass::Harmless,
-         {"backup", "verify", "recover-table", "copies", "release-slots", "cancel-switchover", "cancel-restart",
-          "upgrade-check", "upgrade-rehearsal", "migrate-check", "migrate-start", "migrate-cutover"}}};
+         {"backup", "restore-point", "verify", "recover-table", "copies", "release-slots", "cancel-switchover",
+          "cancel-restart", "upgrade-check", "upgrade-rehearsal", "migrate-check", "migrate-start",
+          "migrate-cutover"}}};
     const auto found = std::ranges::find_if(classes, [&](const auto &row) { return row.second.contains(name); });
     return found == classes.end() ? std::nullopt : std::optional(found->first);
 }

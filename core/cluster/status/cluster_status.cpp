@@ -5,6 +5,7 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/member_list.h"
 #include "core/cluster/status/member_report.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/writers.h"
 #include "core/facts/live/repository_access.h"
@@ -297,6 +298,7 @@ void addStanzaContent(ClusterStatus &status, RepositoryStatus &repository, const
                         backup[QLatin1String("lsn")][QLatin1String("stop")].toString()});
         list.back().replica = backup[u"annotation"][u"howdah-source"].toString().simplified().left(64);
         list.back().fallback = backup[u"annotation"][u"howdah-fallback"].toString().simplified().left(200);
+        list.back().points = restorePointsIn(backup[u"annotation"].toObject());
         list.back().repository = repository.number;
         list.back().version = versions.value(id);
     }

@@ -93,6 +93,11 @@ struct ScheduledSwitchover {
     QString to; ///< "" = Patroni chooses
 };
 
+struct RestorePoint {
+    QString name;
+    QDateTime time;
+};
+
 struct BackupStatus {
     QString label;             ///< "20261122-010000F"
     QString type;              ///< full, diff, incr
@@ -102,12 +107,13 @@ struct BackupStatus {
     qint64 started = 0;        ///< seconds since the epoch
     QString walFrom{};         ///< first and last WAL file that it needs to be consistent
     QString walTo{};
-    bool failed = false; ///< pgBackRest found page checksums that are wrong
-    QString endLsn{};    ///< where it becomes consistent; older versions of pgBackRest do not report it
-    int repository = 1;  ///< 1 or 2; a label is unique only within its repository
-    int version = 0;     ///< PostgreSQL's major version; 0 = not reported
-    QString replica{};   ///< whose files were read; "" = the leader's
-    QString fallback{};  ///< why no replica was used, although the project asked for one
+    bool failed = false;                ///< pgBackRest found page checksums that are wrong
+    QString endLsn{};                   ///< where it becomes consistent; older versions of pgBackRest do not report it
+    int repository = 1;                 ///< 1 or 2; a label is unique only within its repository
+    int version = 0;                    ///< PostgreSQL's major version; 0 = not reported
+    QString replica{};                  ///< whose files were read; "" = the leader's
+    QString fallback{};                 ///< why no replica was used, although the project asked for one
+    std::vector<RestorePoint> points{}; ///< created while this was the newest full backup
 };
 
 struct RepositoryStatus {

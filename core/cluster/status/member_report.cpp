@@ -35,6 +35,22 @@ QDateTime reportedTime(const QJsonValue &value)
     return QDateTime::fromSecsSinceEpoch(std::clamp(value.toInteger(), 0LL, 1LL << 36), Qt::UTC);
 }
 
+void addProtections(const QJsonDocument &json, MemberReport &report)
+{
+    for (const QJsonValue login : json[u"logins"].toArray())
+        report.loginFailures.push_back(
+            {reportedText(login[u"role"]), reportedText(login[u"member"]), reportedText(login[u"error"])});
+    report.missingSlots = reportedNames(json[u"missing_slots"]);
+    for (const QJsonValue backup : json[u"failed_backups"].toArray()) {
+        if (const QString type = backup[u"type"].toString(); type == u"full" || type == u"diff" || type == u"incr")
+            report.failedBackups.push_back({std::clamp(backup[u"repository"].toInt(), 1, 2), type,
+                                            reportedText(backup[u"error"]), reportedTime(backup[u"time"])});
+    }
+    const QJsonValue separate = json[u"repositories"];
+    report.separate = {std::clamp(separate[u"down"].toInt(), 0, 2), reportedText(separate[u"error"]),
+                       reportedTime(separate[u"since"]), reportedTime(separate[u"complete_until"]).toSecsSinceEpoch()};
+}
+
 } // namespace
 
 MemberReport memberReport(const QString &cluster, const HostFacts &facts)
@@ -73,6 +89,7 @@ MemberReport memberReport(const QString &cluster, const HostFacts &facts)
                                         reportedText(failure[u"value"]),
                                         started.isString() ? std::optional(reportedText(started)) : std::nullopt});
     }
+    addProtections(json, report);
     return report;
 }
 

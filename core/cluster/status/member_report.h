@@ -30,6 +30,27 @@ struct StartFailure {
     [[nodiscard]] QString remedyText() const;
 };
 
+struct LoginFailure {
+    QString role;
+    QString member; ///< on which it fails
+    QString error;
+};
+
+struct FailedBackup {
+    int repository = 1;
+    QString type;
+    QString error;
+    QDateTime time;
+};
+
+/// The leader archives to each of two repositories by itself, because one of them has failed.
+struct SeparateArchiving {
+    int down = 0;    ///< its number; 0 = both work
+    QString error{}; ///< "" = it is catching up
+    QDateTime since{};
+    qint64 completeUntil = 0; ///< the other one has every commit before this time, in seconds since the epoch
+};
+
 /// What a member's check (core/plan/member_check) has found. Times are those of the host.
 struct MemberReport {
     enum class State {
@@ -52,6 +73,10 @@ struct MemberReport {
     QDateTime backlogSince{};
     bool walCommandFails = false; ///< archive_command and restore_command cannot run their Python program
     std::vector<StartFailure> startFailures{};
+    std::vector<LoginFailure> loginFailures{};
+    QStringList missingSlots{};
+    std::vector<FailedBackup> failedBackups{};
+    SeparateArchiving separate{};
 
     [[nodiscard]] const MemberFault *failedDisk() const
     {

@@ -1,5 +1,7 @@
 #include "core/cluster/status/restorable.h"
 
+#include "core/cluster/status/member_report.h"
+
 #include <algorithm>
 #include <utility>
 
@@ -103,6 +105,10 @@ Restorable restorable(const ClusterStatus &status, const ClusterFacts &facts)
         extendTo(found, host.live->archivedAt, host.live);
     }
     const HostFacts &leader = hostIn(facts, status.leader);
+    // PostgreSQL counts a file as archived only when both repositories have it.
+    if (const SeparateArchiving separate = memberReport(status.cluster, leader).separate;
+        std::ranges::count(status.backups, 3 - separate.down, &BackupStatus::repository) > 0)
+        extendTo(found, separate.completeUntil, std::nullopt);
     return leader.health && found.since.isValid() ? withGaps(found, status, *leader.health, leader.live) : found;
 }
 

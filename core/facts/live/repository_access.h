@@ -18,6 +18,8 @@ namespace howdah {
             continue;
         const QJsonValue detail = entry[QLatin1String("repo")][0][QLatin1String("status")];
         const QString message = (detail.isObject() ? detail : status)[QLatin1String("message")].toString();
+        if (message.contains(u"Salted__")) // pgBackRest quotes the encrypted file
+            return QStringLiteral("the repository is encrypted, and no passphrase is configured for it");
         return message.isEmpty() ? QStringLiteral("code %1").arg(code) : message.section(QLatin1Char('\n'), 0, 0);
     }
     return {};

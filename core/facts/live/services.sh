@@ -99,6 +99,7 @@ has_second_repository() {
 pgbackrest_info() {
     [ -z "${1:-}$former_path$repository_time" ] ||
         set -- "--repo=${1:-1}" ${former_path:+"--repo${1:-1}-path=$former_path"} ${repository_time:+"--repo-target-time=$repository_time"}
+    [ ! -d "$former_cipher" ] || set -- "$@" "--config-include-path=$former_cipher"
     pgbackrest_wrapper="as_postgres timeout -k 1 $((patience + 2))"
     run_pgbackrest "$stanza" --log-level-file=off --log-level-console=off --log-level-stderr=off "$@" info --output=json
     case $? in
@@ -130,6 +131,12 @@ SELECT jsonb_build_object(
             AND has_schema_privilege(r.oid, n.oid, 'USAGE') AND has_function_privilege(r.oid, p.oid, 'EXECUTE')),
     'access_record', obj_description(to_regnamespace('howdah_access'), 'pg_namespace'),
     'role_ids', (SELECT jsonb_object_agg(rolname, oid::bigint) FROM pg_roles WHERE to_regnamespace('howdah_access') IS NOT NULL),
+    'impaired_roles', (SELECT jsonb_agg(rolname) FROM pg_roles WHERE rolname IN ('replicator', 'rewinder') AND NOT (rolcanlogin AND rolconnlimit <> 0
+        AND coalesce(rolvaliduntil > now(), true) AND CASE rolname WHEN 'replicator' THEN rolreplication
+        ELSE coalesce('idle_session_timeout=0' = ANY (rolconfig), false)
+            AND EXISTS (SELECT FROM pg_database, aclexplode(datacl) WHERE datname = 'postgres' AND grantee = pg_roles.oid AND privilege_type = 'CONNECT')
+            AND (SELECT bool_and(has_function_privilege(pg_roles.oid, name, 'EXECUTE')) FROM unnest(ARRAY['pg_ls_dir(text,bool,bool)', 'pg_stat_file(text,bool)',
+                'pg_read_binary_file(text)', 'pg_read_binary_file(text,int8,int8,bool)']) AS name) END)),
     'rights', ($role_rights_sql),
     'disabled_sessions', (SELECT jsonb_agg(rolname) FROM pg_roles WHERE NOT rolcanlogin AND oid IN (SELECT usesysid FROM pg_stat_activity)),
     'archived', last_archived_wal,

@@ -42,6 +42,7 @@ $needed_sql"
 # One statement, so that the output is complete or absent. The line feed makes an empty pg_ident.conf distinguishable from one that was not read.
 configuration_sql="
 SELECT concat_ws(chr(9), 'ident', encode(pg_read_binary_file(current_setting('ident_file'), 0, 1048576, true), 'hex') || '0a')
+UNION ALL SELECT 'database' || chr(9) || datname FROM pg_database WHERE datname !~ '[[:cntrl:]]'
 UNION ALL SELECT DISTINCT concat_ws(chr(9), 'map', substr(entry, 5)) FROM pg_hba_file_rules, unnest(options) AS entry WHERE entry LIKE 'map=%'
 UNION ALL (SELECT DISTINCT ON (lower(name)) concat_ws(chr(9), 'custom', lower(name), encode(sha256(textsend(setting)), 'hex')) FROM pg_file_settings
     WHERE name LIKE '%.%' ORDER BY lower(name), seqno DESC)

@@ -31,8 +31,9 @@ struct CollationMismatch {
 /// What a running server needs from its host, and the part of its configuration that pg_settings does not show.
 struct MemberFacts {
     std::vector<Requirement> requirements;
-    bool complete = false;                   ///< every database was read
-    QStringList unloggedTables{};            ///< non-empty ones, and standalone sequences; primary only
+    bool complete = false;        ///< every database was read
+    QStringList unloggedTables{}; ///< non-empty ones, and standalone sequences; primary only
+    QStringList databases{};
     QStringList unloggedOnReplica{};         ///< all of them: a replica does not know which have rows
     QMap<QString, QString> customSettings{}; ///< name → hash of the value, which may be a secret
     Secret identFile{};                      ///< pg_ident.conf

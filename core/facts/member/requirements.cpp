@@ -38,6 +38,8 @@ std::optional<MemberFacts> parseMemberFacts(const QByteArray &output)
             facts.unloggedTables << field(1);
         else if (tag == "unlogged-on-replica")
             facts.unloggedOnReplica << field(1);
+        else if (tag == "database")
+            facts.databases << field(1);
         else if (tag == "custom")
             facts.customSettings.insert(field(1), field(2));
         else if (tag == "map")

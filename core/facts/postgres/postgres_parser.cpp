@@ -36,6 +36,7 @@ PostgresFacts serverFacts(const QJsonObject &server)
     const QJsonObject roleIds = server.value(QLatin1String("role_ids")).toObject();
     for (auto it = roleIds.begin(); it != roleIds.end(); ++it)
         facts.roleIds.insert(it.key(), it->toInteger());
+    facts.impairedRoles = strings(server.value(QLatin1String("impaired_roles")));
     facts.rights = parseRoleRights(server.value(QLatin1String("rights")).toObject());
     facts.disabledSessions = strings(server.value(QLatin1String("disabled_sessions")));
     facts.archivedWal = server.value(QLatin1String("archived")).toString();

@@ -22,7 +22,7 @@ is_stopping() {
 case "$command $*" in
     *.*) ;; # not a segment
     'archive-push pg_wal/'*)
-        if ! is_stopping; then
+        if ! is_stopping && [ ! -e "${HOWDAH_RUN:-/run}/member_check_$stanza/separate/active" ]; then # see repository_watch.py
             briefly archive-push "$1"
             status=$?
             [ "$status" -eq 45 ] || [ "$status" -ge 124 ] || exit "$status" # 45: the archive has another version

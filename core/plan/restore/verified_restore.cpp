@@ -49,6 +49,8 @@ QJsonObject restoreProgramOrder(const Project &project, const char *mode, const 
                       {QStringLiteral("roles"), roles}};
     if (restore.earlier.isSet()) {
         order.insert(QStringLiteral("repository_path"), restore.earlier.path);
+        order.insert(QStringLiteral("former_cipher"),
+                     formerCipherDirectory(project.cluster, restore.repository, restore.earlier.path));
         order.insert(QStringLiteral("repository_time"), repositoryTargetTime(restore.earlier));
         order.insert(QStringLiteral("used_timeline"), restore.usedTimeline);
     }

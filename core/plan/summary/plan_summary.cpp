@@ -294,7 +294,7 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
         restarts
             << SummaryText::tr("A rolling restart is required afterward, for %1").arg(commaList(summary.awaitRestart));
     std::vector<SummarySection> sections{{SummaryText::tr("Changes"), summary.changes},
-                                         {SummaryText::tr("New access"), newAccessLines(summary), true},
+                                         {SummaryText::tr("New access"), newAccessLines(summary)},
                                          {QStringLiteral("PostgreSQL"), postgres},
                                          {SummaryText::tr("Hosts"), summary.hosts},
                                          {SummaryText::tr("Disks to format"), orNone(diskLines(summary.disks)), true},
@@ -306,7 +306,7 @@ std::vector<SummarySection> sectionsOf(const PlanSummary &summary)
                                          {SummaryText::tr("Downtime"), summary.downtime, true}};
     // What a change costs is read together with it, before the settings that stay as they are.
     if (!summary.changes.isEmpty())
-        std::stable_partition(sections.begin() + 1, sections.end(),
+        std::stable_partition(sections.begin() + 2, sections.end(),
                               [](const SummarySection &section) { return section.needsConfirmation; });
     std::erase_if(sections, [](const SummarySection &section) { return section.lines.isEmpty(); });
     std::vector<SummarySection> reduced;

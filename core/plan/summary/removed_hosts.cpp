@@ -105,8 +105,11 @@ QStringList removedMembers(const PlanContext &context)
             names << memberNameAt(context, address);
     }
     names.removeDuplicates();
-    for (const Host *member : context.project.withRole(Role::Postgres))
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
         names.removeAll(member->name);
+        const QJsonObject own = context.factsOf(*member).patroni.value_or(QJsonObject());
+        names.removeAll(own[u"patroni"][u"name"].toString()); // it was only renamed in the project
+    }
     return names;
 }
 

@@ -3,8 +3,11 @@
 #include "core/base/moment.h"
 #include "core/project/rules/rules.h"
 #include "core/project/target/recovery_target.h"
+#include "core/project/tls_names.h"
 
 #include <QCoreApplication>
+#include <QDir>
+#include <QUrl>
 
 namespace howdah {
 
@@ -42,6 +45,14 @@ bool hasNewPath(const Repository &repository, const EarlierRepository &earlier)
     Repository former = repository;
     former.path = earlier.path;
     return !earlier.path.isEmpty() && !isSameLocation(former, repository);
+}
+
+QString formerCipherDirectory(const QString &cluster, int repository, const QString &path)
+{
+    const QString name = QString::fromLatin1(QUrl::toPercentEncoding(QDir::cleanPath(path)));
+    return path.isEmpty() ? QString()
+                          : tlsDirectory(cluster) + QStringLiteral("/former/repo")
+                                + QString::number(std::max(repository, 1)) + name;
 }
 
 QString repositoryTargetTime(const EarlierRepository &earlier)

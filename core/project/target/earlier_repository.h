@@ -17,4 +17,7 @@ namespace howdah {
 /// A sentence for a preview.
 [[nodiscard]] QString describe(const Repository &repository, const EarlierRepository &earlier);
 
+/// On each member: the encryption settings that the repository had under a former path. "" without a path.
+[[nodiscard]] QString formerCipherDirectory(const QString &cluster, int repository, const QString &path);
+
 } // namespace howdah

@@ -163,6 +163,27 @@ groups:
     annotations:
       summary: "{{ $labels.host }} archives and replays WAL with plain pgBackRest, because Howdah's program cannot start."
       next_step: "Run howdahctl status for the command that shows the error."
+  - alert: login-fails
+    expr: max by (cluster, role, error) (howdah_member_login_fails{job="demo-node"}) == 1
+    for: 30s
+    labels: {severity: problem}
+    annotations:
+      summary: "A member cannot work as {{ $labels.role }} on another one, so it could not rejoin after a failover: {{ $labels.error }}"
+      next_step: "Deploy to restore the role's password, privileges and access rules. howdahctl status names the members."
+  - alert: slot-missing
+    expr: max by (cluster, host, slot) (howdah_member_slot_missing{job="demo-node"}) == 1
+    for: 30s
+    labels: {severity: warning}
+    annotations:
+      summary: "{{ $labels.host }} lacks the declared replication slot {{ $labels.slot }}."
+      next_step: "Check Patroni's log on that member and on the leader."
+  - alert: backup-failed
+    expr: max by (cluster, host, repo, type, error) (howdah_member_backup_failed{job="demo-node"}) == 1
+    for: 30s
+    labels: {severity: warning}
+    annotations:
+      summary: "The {{ $labels.type }} backup to repository {{ $labels.repo }} failed on {{ $labels.host }}: {{ $labels.error }}"
+      next_step: "Correct the cause, and run howdahctl backup with --type {{ $labels.type }} --repo {{ $labels.repo }}."
   - alert: would-not-start
     expr: max by (cluster, host, service) (howdah_service_would_not_start{job="demo-node"}) == 1
     for: 2m
@@ -671,14 +692,21 @@ groups:
 
   # Archiving and backups.
   - alert: archiving
-    expr: howdah:archiving_stopped{cluster="demo"} unless on (cluster) howdah:standby_site{cluster="demo"}
+    expr: howdah:archiving_stopped{cluster="demo"} unless on (cluster, host) howdah_member_repository_down{job="demo-node"} unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 1m
     labels: {severity: problem}
     annotations:
       summary: "WAL archiving on {{ $labels.host }} is failing or stalled. WAL files waiting: {{ $value }}. These changes cannot be restored."
       next_step: "Check the repository, and the pgBackRest and PostgreSQL logs on that host. Do not delete files in pg_wal."
   - alert: archiving
-    expr: howdah:archive_waiting_seconds{cluster="demo"} >= 120 unless on (cluster) howdah:standby_site{cluster="demo"}
+    expr: max by (cluster, host, repo) (howdah_member_repository_down{job="demo-node"}) == 1
+    for: 1m
+    labels: {severity: problem}
+    annotations:
+      summary: "Repository {{ $labels.repo }} accepts no WAL from {{ $labels.host }}. WAL goes on to the other one, but pg_wal grows."
+      next_step: "Run howdahctl status for the error. If the outage will outlast the free space, remove that repository from the project and deploy."
+  - alert: archiving
+    expr: howdah:archive_waiting_seconds{cluster="demo"} >= 120 unless on (cluster, host) howdah_member_repository_down{job="demo-node"} unless on (cluster) howdah:standby_site{cluster="demo"}
     for: 1m
     labels: {severity: warning}
     annotations:

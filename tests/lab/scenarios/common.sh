@@ -35,7 +35,7 @@ in_desktop_app() {
 
 done_all() { say "$passed assertions held"; }
 
-lab_up() { "$lab" up --hosts "$@" >"$work/lab.log" 2>&1 || {
+lab_up() { "$lab" up --hosts "${1//13-stack/${HOWDAH_STACK:-13-stack}}" "${@:2}" >"$work/lab.log" 2>&1 || {
     cat "$work/lab.log"
     die "the lab does not come up"
 }; }

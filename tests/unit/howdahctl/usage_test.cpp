@@ -58,7 +58,7 @@ TEST(NewCommand, WritesTheChosenFailoverPreset)
 
 TEST_F(Usage, CommandsAndOptionsAreOffered)
 {
-    EXPECT_THAT(offered({"res"}), ElementsAre("resume", "restore", "restart"));
+    EXPECT_THAT(offered({"res"}), ElementsAre("resume", "restore-point", "restore", "restart"));
     EXPECT_THAT(offered({"check", "--off"}), ElementsAre("--offline"));
     EXPECT_THAT(offered({"check", project_, ""}), Contains("--offline")) << "nothing else can come";
     EXPECT_THAT(offered({""}), Not(Contains("--complete")));

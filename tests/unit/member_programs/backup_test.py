@@ -5,7 +5,7 @@ from unittest import mock
 
 import pytest
 
-from howdah.member import backup
+from howdah.member import backup, backup_result
 
 SEGMENT = "000000010000000000000005"
 COPY = 'echo "P01 DETAIL: backup file /data/base/1/1 (1GB, 25.00%) checksum 1"'
@@ -14,7 +14,14 @@ COPY = 'echo "P01 DETAIL: backup file /data/base/1/1 (1GB, 25.00%) checksum 1"'
 @pytest.fixture
 def settings(tmp_path):
     (tmp_path / "pg_wal/archive_status").mkdir(parents=True)
-    return mock.Mock(data=str(tmp_path), port=5432, stall_seconds=1, backup_replicas={}, tls_files=["ca", "pem", "key"])
+    return mock.Mock(
+        cluster=tmp_path.name,
+        data=str(tmp_path),
+        port=5432,
+        stall_seconds=1,
+        backup_replicas={},
+        tls_files=["ca", "pem", "key"],
+    )
 
 
 @pytest.fixture
@@ -88,3 +95,20 @@ def test_an_archiver_that_does_not_advance_is_the_cause(settings, tmp_path, caps
 def test_an_expiry_that_deletes_file_by_file_is_not_stuck(settings):
     script = "echo 'P00 INFO: new backup label = x'; for n in $(seq 30); do sleep 0.1; done"
     assert backup.back_up(settings, ["sh", "-c", script]) == 0
+
+
+def test_a_failure_is_reported_until_a_backup_replaces_it(settings):
+    def failures_after(kind, script):
+        backup.back_up(settings, ["sh", "-c", script, "--repo=2", "--type=" + kind])
+        watch = backup_result.BackupResultWatch(settings)
+        watch.info_due = float("inf")
+        watch.run()
+        assert watch.report == [], "the process is still running"
+        with mock.patch.object(backup_result, "Process"):
+            watch.run()
+        return [(each["repository"], each["type"], each["error"]) for each in watch.report]
+
+    assert failures_after("diff", "echo 'P00 ERROR: [041]: denied'; exit 41") == [(2, "diff", "[041]: denied")]
+    assert [kind for _, kind, _ in failures_after("full", "exit 1")] == ["diff", "full"]
+    assert [kind for _, kind, _ in failures_after("incr", "true")] == ["full"]
+    assert failures_after("full", "true") == []

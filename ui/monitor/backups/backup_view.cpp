@@ -55,6 +55,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
            parent),
       workspace_(workspace),
       backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("Back up &now…"))),
+      point_(new QPushButton(tr("Create restore p&oint…"))),
       restore_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Point-in-time &recovery…"))),
       settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Schedule and repository…"))),
       until_(new ChipLabel),
@@ -71,7 +72,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
       chosen_(textLabel())
 {
     setAccessibleName(tr("Backups"));
-    for (QPushButton *changing : {backUp_, restore_})
+    for (QPushButton *changing : {backUp_, point_, restore_})
         changing->setProperty("changesHosts", true);
     addToHead(settings_);
     addToHead(restore_);
@@ -83,6 +84,8 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     chips->addStretch(1);
     auto *copies = new QPushButton(icon(QStringLiteral("document-open")), tr("&Kept copies…"));
     connect(copies, &QPushButton::clicked, this, &BackupView::copiesRequested);
+    connect(point_, &QPushButton::clicked, this, &BackupView::pointRequested);
+    chips->addWidget(point_);
     chips->addWidget(copies);
     body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
     body()->addLayout(chips);
@@ -176,8 +179,10 @@ void BackupView::refresh()
                         : !exists                           ? tr("No backup repository is configured")
                         : monitor.status().leader.isEmpty() ? tr("The cluster has no leader")
                                                             : QString();
-    backUp_->setEnabled(why.isEmpty());
-    backUp_->setToolTip(why);
+    for (QPushButton *button : {backUp_, point_}) {
+        button->setEnabled(why.isEmpty());
+        button->setToolTip(why);
+    }
     restore_->setEnabled(why.isEmpty() && any);
     restore_->setToolTip(why.isEmpty() && !any ? tr("No backups found") : why);
     none_->setText(!exists                 ? tr("Backups are not set up.")

@@ -28,6 +28,7 @@ public:
 
 Q_SIGNALS:
     void backupRequested();
+    void pointRequested();
     void testRequested();
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
@@ -45,6 +46,7 @@ private:
     bool readOnly_ = false;
     bool isKitMissing_ = false;
     QPushButton *backUp_;
+    QPushButton *point_;
     QPushButton *restore_;
     QPushButton *settings_;
     ChipLabel *until_;

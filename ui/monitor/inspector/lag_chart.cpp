@@ -14,8 +14,8 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr qint64 span = 30LL * 60 * 1000; // milliseconds
-constexpr qint64 patience = 20'000;       // between two points before that is a gap
+constexpr qint64 lagSpan = 30LL * 60 * 1000; // milliseconds
+constexpr qint64 patience = 20'000;          // between two points before that is a gap
 
 } // namespace
 
@@ -57,7 +57,7 @@ void LagChart::paintEvent(QPaintEvent *)
     QPainter painter(this);
     const QFontMetrics small(captionFont());
     painter.setFont(captionFont());
-    const qint64 from = now_ - span;
+    const qint64 from = now_ - lagSpan;
     qint64 most = 1;
     bool any = false;
     for (const auto &[when, lag] : points_) {
@@ -80,7 +80,7 @@ void LagChart::paintEvent(QPaintEvent *)
     const QRectF area(0.5, 4.5, width() - legend, height() - small.height() - 10);
     const auto x = [&](qint64 when) {
         return area.left()
-               + area.width() * static_cast<double>(std::clamp(when, from, now_) - from) / static_cast<double>(span);
+               + area.width() * static_cast<double>(std::clamp(when, from, now_) - from) / static_cast<double>(lagSpan);
     };
     const auto y = [&](qint64 bytes) {
         return area.bottom() - area.height() * static_cast<double>(bytes) / static_cast<double>(top);

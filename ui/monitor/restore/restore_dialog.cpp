@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/status/restore_estimate.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/project/repositories.h"
 #include "core/workflow/restore/point_in_time/restorable_stretches.h"
 #include "core/workflow/restore/recovery_workflow.h"
@@ -224,6 +225,11 @@ void RestoreDialog::showRepository()
                                         || std::ranges::any_of(usable, &BackupStatus::failed));
     std::erase_if(usable, [&](const BackupStatus &backup) { return backup.failed && !badPages_->isChecked(); });
     target_->setBackups(usable);
+    std::vector<RestorePoint> points = restorePointsOf(status);
+    std::erase_if(points, [branches = abandonedTimelines(monitor)](const RestorePoint &point) {
+        return branchAt(branches, point.time).has_value();
+    });
+    target_->setPoints(points);
     timeline_->setHistory(restorableStretches(period, abandonedTimelines(monitor)), status.backups, now);
     const QDateTime time = target_->time();
     timeline_->setTarget(time.isValid() ? time.toSecsSinceEpoch() : 0);

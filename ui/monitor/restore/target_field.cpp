@@ -3,6 +3,7 @@
 #include "ui/monitor/moment_field.h"
 #include "ui/theme/icons.h"
 
+#include <QAbstractItemView>
 #include <QCalendarWidget>
 #include <QCheckBox>
 #include <QComboBox>
@@ -26,7 +27,8 @@ TargetField::TargetField(QWidget *parent)
       calendar_(new QPushButton(icon(QStringLiteral("view-calendar-day")), tr("Cal&endar…"))),
       text_(new QLineEdit),
       exclusive_(new QCheckBox(tr("Stop just &before it"))),
-      backup_(new QComboBox)
+      backup_(new QComboBox),
+      point_(new QComboBox)
 {
     for (const auto &[kind, title] :
          {std::pair{TargetKind::Time, tr("Time")}, std::pair{TargetKind::Lsn, tr("LSN")},
@@ -37,6 +39,9 @@ TargetField::TargetField(QWidget *parent)
     kind_->setAccessibleName(tr("Kind of recovery target"));
     backup_->setAccessibleName(tr("Backup"));
     backup_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
+    point_->setAccessibleName(tr("Restore points"));
+    point_->setPlaceholderText(tr("Choose a restore point"));
+    point_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     calendar_->setAutoDefault(false);
     setFocusProxy(kind_);
     auto *layout = new QHBoxLayout(this);
@@ -44,6 +49,7 @@ TargetField::TargetField(QWidget *parent)
     layout->addWidget(kind_, 0, Qt::AlignTop);
     layout->addWidget(time_, 0, Qt::AlignTop);
     layout->addWidget(calendar_, 0, Qt::AlignTop);
+    layout->addWidget(point_, 2);
     layout->addWidget(text_, 1);
     layout->addWidget(exclusive_);
     layout->addWidget(backup_, 1);
@@ -53,7 +59,11 @@ TargetField::TargetField(QWidget *parent)
         Q_EMIT changed();
     });
     connect(time_, &MomentField::changed, this, &TargetField::changed);
-    connect(text_, &QLineEdit::textChanged, this, &TargetField::changed);
+    connect(text_, &QLineEdit::textChanged, this, [this](const QString &text) {
+        point_->setCurrentIndex(point_->findData(text));
+        Q_EMIT changed();
+    });
+    connect(point_, &QComboBox::activated, this, [this] { text_->setText(point_->currentData().toString()); });
     connect(exclusive_, &QCheckBox::toggled, this, &TargetField::changed);
     connect(backup_, &QComboBox::currentIndexChanged, this, &TargetField::changed);
     connect(calendar_, &QPushButton::clicked, this, &TargetField::openCalendar);
@@ -67,6 +77,7 @@ void TargetField::showEditor()
     time_->setVisible(chosen == TargetKind::Time);
     calendar_->setVisible(chosen == TargetKind::Time);
     text_->setVisible(isPosition || chosen == TargetKind::Name);
+    point_->setVisible(chosen == TargetKind::Name && point_->count() > 0);
     exclusive_->setVisible(isPosition);
     backup_->setVisible(chosen == TargetKind::Backup);
     text_->setAccessibleName(kind_->currentText());
@@ -111,6 +122,17 @@ void TargetField::setBackups(const std::vector<BackupStatus> &backups)
         backup_->setItemData(0, backup.stopped, backupEndRole);
     }
     backup_->setCurrentIndex(std::max(0, backup_->findData(selected)));
+}
+
+void TargetField::setPoints(const std::vector<RestorePoint> &points)
+{
+    if (point_->view()->isVisible())
+        return;
+    point_->clear();
+    for (const RestorePoint &point : points)
+        point_->addItem(QStringLiteral("%1, %2").arg(point.name, momentText(point.time)), point.name);
+    point_->setCurrentIndex(point_->findData(text_->text()));
+    point_->setVisible(kind() == TargetKind::Name && !points.empty());
 }
 
 void TargetField::offerDrop(bool isOffered, bool isDefault)

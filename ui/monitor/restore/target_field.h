@@ -23,6 +23,8 @@ public:
 
     /// Oldest first. Does not emit changed().
     void setBackups(const std::vector<BackupStatus> &backups);
+    /// Newest first. Choosing one enters its name.
+    void setPoints(const std::vector<RestorePoint> &points);
     /// That kind exists only for the recovery of a table. Does not emit changed().
     void offerDrop(bool isOffered, bool isDefault);
     void setKind(TargetKind kind);
@@ -47,6 +49,7 @@ private:
     QLineEdit *text_;
     QCheckBox *exclusive_;
     QComboBox *backup_;
+    QComboBox *point_;
 };
 
 } // namespace howdah::ui

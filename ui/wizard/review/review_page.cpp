@@ -356,13 +356,14 @@ void ReviewPage::ask()
         QStringList facts;
         for (const Loss &loss : peril.losses) {
             lost << loss.what;
-            facts << sentence(shown_->project, loss.facts.join(QStringLiteral(", ")));
+            const bool areSentences = loss.facts.value(0).endsWith(u'.');
+            facts << sentence(shown_->project, loss.facts.join(QLatin1String(areSentences ? " " : ", ")));
         }
         facts.removeAll(QString());
         question_->setHeadline(
             (onlyDisks ? tr("This cannot be undone. It erases %1") : tr("This deployment removes %1"))
                 .arg(lost.join(QStringLiteral("; "))));
-        question_->setDetail((facts << work).join(QLatin1Char('\n')));
+        question_->setDetail((facts << consequences()).join(QLatin1Char('\n')));
         cancel = question_->addButton(tr("Cancel"));
         cancel->setDefault(true);
         erase_->setPrompt(tr("Type %1 to confirm:").arg(peril.name));

@@ -127,8 +127,8 @@ ProgramLimits pgbackrestLimits(const PlanContext &context, const Host &member)
         limits.least.push_back({{2, 53},
                                 PlanText::tr("backups from a replica that is addressed by its IP address"),
                                 PlanText::tr("set %1 to %2").arg(u"backup.from_replica", u"false")});
-    if (isBlockIncrementalConfigured(context))
-        limits.least.push_back({{2, 46}, PlanText::tr("the cluster's block incremental backups")});
+    if (isBlockIncrementalConfigured(context)) // versions before 2.51 have defects in restoring them
+        limits.least.push_back({{2, 51}, PlanText::tr("the cluster's block incremental backups")});
     return limits;
 }
 

@@ -4,6 +4,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/service_recipe.h"
+#include "core/project/backup_options.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
@@ -78,6 +79,9 @@ void planBackupServers(const PlanContext &context, PlanBuilder &plan)
                        {QStringLiteral("config"), paths.first()},
                        {QStringLiteral("data_parent"), context.dataParent(host)},
                        {QStringLiteral("pg_port"), QString::number(project.postgres.port)}};
+        // pgBackRest sets that priority itself, and cannot raise one.
+        values.flags.insert(QStringLiteral("lowers_priority"),
+                            backupOption(project, QStringLiteral("backup"), QStringLiteral("priority")).isEmpty());
         const QByteArray unit = renderTemplate(QStringLiteral("pgbackrest_server_CLUSTER.service"), values);
         // A restart would end a running backup.
         runBackgroundService(

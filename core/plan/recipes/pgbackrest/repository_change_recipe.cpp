@@ -1,12 +1,15 @@
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
+#include "core/project/target/earlier_repository.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
+#include "core/tools/host_script.h"
 
 #include <algorithm>
 
@@ -39,6 +42,38 @@ bool archivesAlready(const PlanContext &context, const Host &host)
            != RepositoryType::None;
 }
 
+/// The deployment replaces the only copy of the passphrase that the host has.
+void keepFormerBackups(const PlanContext &context, const Host &host, const Repository &wanted, StepBuilder &step)
+{
+    const QString &cluster = context.project.cluster;
+    const ConfiguredRepository former =
+        configuredRepository(pgbackrestConfigOn(context.factsOf(host)), cluster, wanted.number);
+    if (former.type == RepositoryType::None || former.isPlaceOf(wanted) || former.path.isEmpty())
+        return;
+    const QString directory = formerCipherDirectory(cluster, wanted.number, former.path);
+    step.add(Act::always(
+        PlanText::tr("Keep the encryption settings of %1").arg(locationText(former)),
+        {Command::script(hostScript("keep_former_cipher.sh"), {cluster, QString::number(wanted.number), directory})
+             .shownAs(QStringLiteral("grep repo%1-cipher /etc/pgbackrest.conf >").arg(wanted.number) + directory
+                      + QStringLiteral("/cipher.conf"))}));
+    if (&host != context.leader)
+        return;
+    RepositorySettings moved = former;
+    moved.path = wanted.path;
+    const QString arguments = QStringLiteral("PROJECT --repo %1 --repo-path ").arg(wanted.number) + former.path;
+    const Advice keep =
+        former.passphrase.isEmpty()
+            ? QString()
+            : PlanText::tr("Only the present members keep their passphrase, so keep the present recovery kit too.");
+    step.note(
+        {{PlanText::tr("leaves the existing backups in %1, where they no longer expire").arg(locationText(former)),
+          joinAdvice(
+              {isSameLocation(moved, wanted)
+                   ? advise(PlanText::tr("To restore from them, run %1."), {taskCommand(TaskId::Restore, arguments)})
+                   : Advice(PlanText::tr("To restore from them, create a clone with that repository as its source.")),
+               keep})}});
+}
+
 void planAccessTest(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -48,6 +83,7 @@ void planAccessTest(const PlanContext &context, const Host &host, PlanBuilder &p
     for (const Repository &repository : repositoriesOf(context.project)) {
         if (hasAccessSettings(context, facts, repository))
             continue;
+        keepFormerBackups(context, host, repository, step);
         if (repository.type != RepositoryType::Posix)
             step.add(Act::always(PlanText::tr("List the backups in %1").arg(locationText(repository)),
                                  {listTrialRepository(repository, context.project.cluster, context.inputs.secrets,

@@ -140,6 +140,32 @@ void planPatroniRoles(const PlanContext &context, PlanBuilder &plan)
     plan.add(std::move(step));
 }
 
+/// Patroni grants less than a rewind needs, and never repairs its roles.
+void planRolePrivileges(const PlanContext &context, PlanBuilder &plan)
+{
+    const Host &leader = *context.leader;
+    const PostgresFacts *server = context.factsOf(leader).postgres.found();
+    const bool isRead = context.initialized && server != nullptr && !server->inRecovery;
+    const bool isAdopting = oldPrimary(context) != nullptr; // which grants them itself
+    StepBuilder step(stepId(leader, "role-privileges"), context.factsOf(leader),
+                     PlanText::tr("Set the privileges of Patroni's roles"));
+    step.needs({stepId(leader, "roles"), stepId(leader, "patroni")});
+    const auto add = [&](const QString &role, const QString &attributes, const QString &more) {
+        const QString sql =
+            QStringLiteral("ALTER ROLE %1 LOGIN %2CONNECTION LIMIT -1 VALID UNTIL 'infinity';\n").arg(role, attributes)
+            + more;
+        if (isRead ? server->impairedRoles.contains(role) : !context.initialized && !more.isEmpty())
+            step.add(Act::always(
+                PlanText::tr("Give role %1 what Patroni needs").arg(role),
+                {psqlOn(context, leader, QStringLiteral("postgres"))
+                     .withInput((onlyBuiltIn + QStringLiteral("SET synchronous_commit = local;\n") + sql).toUtf8())}));
+    };
+    add(QStringLiteral("replicator"), QStringLiteral("REPLICATION "), {});
+    add(QStringLiteral("rewinder"), {}, rewindGrants(QStringLiteral("rewinder")));
+    if (!isAdopting)
+        plan.add(std::move(step));
+}
+
 /// Where nobody leads yet, the vote decides where databases can be made: each member gets the step, and ends it where it follows.
 QString unlessItFollows()
 {
@@ -249,6 +275,7 @@ void planDatabases(const PlanContext &context, PlanBuilder &plan)
         return;
     postponeUnread(context, plan);
     planPatroniRoles(context, plan);
+    planRolePrivileges(context, plan);
     if (isAdopted(context.project) && (nobodyLeads(context) || context.factsOf(*context.leader).postgres.isAbsent()))
         return; // nothing is made there unseen; the next plan sees it
     if (!nobodyLeads(context)) {

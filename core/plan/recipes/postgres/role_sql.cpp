@@ -70,7 +70,10 @@ Secret setPasswordSql(const PlanContext &context, const QString &role, const Sec
 
 QString rewindGrants(const QString &role)
 {
-    QString sql;
+    // pg_rewind's session is idle while it waits for WAL, and PUBLIC may lose its CONNECT privilege.
+    QString sql =
+        QStringLiteral("GRANT CONNECT ON DATABASE postgres TO %1;\nALTER ROLE %1 SET idle_session_timeout = 0;\n")
+            .arg(sqlIdentifier(role));
     for (const char *function : {"pg_ls_dir(text, boolean, boolean)", "pg_stat_file(text, boolean)",
                                  "pg_read_binary_file(text)", "pg_read_binary_file(text, bigint, bigint, boolean)"})
         sql += QStringLiteral("GRANT EXECUTE ON FUNCTION pg_catalog.%1 TO %2;\n")

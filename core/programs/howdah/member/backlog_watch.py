@@ -7,13 +7,14 @@ import struct
 import subprocess
 import tempfile
 import time
-from typing import List, Optional, Set
+from typing import Dict, List, Optional, Set
 
 from howdah.member.backlog import NO_END, Ends, ends_in, is_in_history, keep_unarchived
 from howdah.member.probes import ActivityProbe
 from howdah.member.processes import is_in_operation, processes
 from howdah.member.requeue import archived_among, without_status
 from howdah.member.settings import Settings
+from howdah.member.single_repository import NUMBERS, SingleRepository, read_config, silent_repositories
 from howdah.member.wal_directory import Wal, copy, is_almost_full, sync, waiting_in, with_status, work_directory
 from howdah.patroni import Cluster, read_cluster
 from howdah.rest import Json
@@ -47,8 +48,31 @@ def push(pgbackrest: List[str], path: str) -> int:
     return subprocess.call(pgbackrest + ["--no-archive-async", "--io-timeout=15", "archive-push", path])
 
 
-def archive_backlog(pgbackrest: List[str], backlog: str, ends: Ends, failed: Set[str]) -> None:
-    """Stops at a failure. The next call tries the other files first, because a second repository may take them."""
+class EarlyDelivery:
+    """Gives the backlog to each of two repositories that accepts it. The files stay until both have them."""
+
+    def __init__(self, stanza: str) -> None:
+        self.stanza = stanza
+        self.delivered: Dict[int, Set[str]] = {number: set() for number in NUMBERS}
+
+    def run(self, paths: List[str], has_failed: bool) -> None:
+        config = read_config()
+        silent = silent_repositories(self.stanza) if config and paths else set()
+        for number in sorted(set(NUMBERS) - silent) if config and (silent or has_failed) else []:
+            repository, delivered = SingleRepository(self.stanza, number, "backlog"), self.delivered[number]
+            delivered.intersection_update(paths)
+            repository.configure(config)
+            for path in (path for path in paths if path not in delivered):
+                if push(repository.pgbackrest() + ["--reset-pg1-path"], path) not in (0, DIFFERENT_COPY):
+                    break
+                delivered.add(path)
+            shutil.rmtree(repository.directory)
+
+
+def archive_backlog(
+    pgbackrest: List[str], backlog: str, ends: Ends, failed: Set[str], early: Optional[EarlyDelivery] = None
+) -> None:
+    """Stops at a failure. The next call tries the other files first."""
     verdicts = {
         name: is_in_history("%s/%s" % (backlog, name), system_of(backlog), ends) for name in waiting_in(backlog)
     }
@@ -56,6 +80,8 @@ def archive_backlog(pgbackrest: List[str], backlog: str, ends: Ends, failed: Set
         if verdicts[name] is False or verdicts[name] is None and NO_END in ends.values():
             os.rename("%s/%s" % (backlog, name), "%s/%s.diverged" % (backlog, name))
     names = [name for name in sorted(verdicts) if verdicts[name]]
+    if early:
+        early.run(["%s/%s" % (backlog, name) for name in names], bool(failed.intersection(names)))
     if failed.issuperset(names):
         failed.clear()
     for name in sorted(names, key=failed.__contains__):
@@ -104,6 +130,7 @@ class BacklogWatch:
         self.settings, self.activity, self.report = settings, activity, report
         self.directory: str = report.get("directory", "")  # it outlasts the data directory
         self.failed: Set[str] = set()
+        self.early = EarlyDelivery(settings.cluster)
         self.archived: Set[str] = set()  # among the segments without a status file
 
     def wal(self) -> Optional[Wal]:
@@ -164,4 +191,4 @@ class BacklogWatch:
             adopt_orphaned(directory, backlog, ends)
         # Without a data directory, pgBackRest can check the files only against the first repository.
         pgbackrest = wal.pgbackrest() if wal else ["pgbackrest", "--stanza=" + settings.cluster, "--reset-pg1-path"]
-        archive_backlog(pgbackrest, backlog, ends, self.failed)
+        archive_backlog(pgbackrest, backlog, ends, self.failed, self.early)

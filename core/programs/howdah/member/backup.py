@@ -14,6 +14,7 @@ import time
 from contextlib import suppress
 from typing import Dict, List, Optional
 
+from howdah.member.backup_result import BackupResult
 from howdah.member.processes import Process, log, processes
 from howdah.member.settings import Settings, read_settings
 from howdah.member.wal_directory import with_status
@@ -35,7 +36,7 @@ class Attempt:
         self.settings = settings
         self.awaited: Optional[str] = None  # a WAL segment; "" = the replica's replay
         self.has_copied = self.is_complete = False
-        self.error = ""
+        self.error, self.status = "", 0
         self.process = subprocess.Popen(
             command + PATIENCE, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, encoding="utf-8", errors="replace"
         )
@@ -99,6 +100,10 @@ class Attempt:
             print(marker, flush=True)
         return 1 if marker else self.process.returncode
 
+    def ended(self) -> "Attempt":
+        self.status = self.run()
+        return self
+
 
 def end_remote_sessions() -> None:
     """A backup that a former leader ran through this host would keep pgBackRest's lock."""
@@ -129,9 +134,9 @@ def replica_options(settings: Settings, replica: Dict[str, str]) -> List[str]:
     return ["--backup-standby"] + ["--pg2-%s=%s" % pair for pair in options.items()]
 
 
-def back_up(settings: Settings, command: List[str]) -> int:
+def last_attempt(settings: Settings, command: List[str]) -> Attempt:
     if not settings.backup_replicas:
-        return Attempt(settings, command).run()
+        return Attempt(settings, command).ended()
     end_remote_sessions()
     reason = "no replica was streaming"
     for name in streaming_replicas(settings):
@@ -141,16 +146,25 @@ def back_up(settings: Settings, command: List[str]) -> int:
             reason = "%s: %s" % (name, error)
             continue
         log("the files are read on " + name)
-        attempt = Attempt(settings, command + options + ["--annotation=howdah-source=" + name])
-        status = attempt.run()
-        if status == 0 or attempt.is_complete:
-            return status
+        attempt = Attempt(settings, command + options + ["--annotation=howdah-source=" + name]).ended()
+        if attempt.status == 0 or attempt.is_complete:
+            return attempt
         reason = "%s: %s" % (name, attempt.error)
         if attempt.has_copied:  # another replica might cost as much time again
             break
     log("the files are read on the leader; " + reason)
     annotation = "--annotation=howdah-fallback=" + re.sub(r"[^ -<>-~]", " ", reason)[:200]
-    return Attempt(settings, command + [annotation]).run()
+    return Attempt(settings, command + [annotation]).ended()
+
+
+def back_up(settings: Settings, command: List[str]) -> int:
+    result = BackupResult(settings, command)
+    attempt = last_attempt(settings, command)
+    if attempt.status == 0:
+        result.succeed()
+    else:
+        result.store(attempt.error or "pgBackRest exited with code %d" % attempt.status)
+    return attempt.status
 
 
 if __name__ == "__main__":

@@ -20,6 +20,7 @@ from howdah.member.wal_directory import Wal
 from howdah.patroni import Cluster, read_cluster
 from howdah.progress import Activity, Meter
 from howdah.rest import Json
+from howdah.server.limits import replay_limits
 from howdah.server.settings import major_version, private_server_settings
 from howdah.wal import parse_lsn, read_redo_lsn
 
@@ -50,6 +51,10 @@ def server_command(settings: Settings, cluster: Cluster, scratch: str) -> List[s
     del values["shared_buffers"], values["huge_pages"]
     values.update(dict.fromkeys(RECOVERY_TARGETS, ""), data_directory=settings.data, update_process_title="on")
     values.update(streaming_settings(settings, cluster, postgresql, scratch), recovery_target_timeline="latest")
+    # The backup has the value of its time. If the WAL needs a higher one than both, Patroni continues the replay.
+    name, control = "max_prepared_transactions", postgresql["bin_dir"] + "/pg_controldata"
+    current = cluster.config["postgresql"].get("parameters", {}).get(name, 0)
+    values[name] = str(max(int(current), int(replay_limits(control, settings.data)[name])))
     values["restore_command"] = cluster.config["postgresql"].get("recovery_conf", {}).get("restore_command", "")
     return [postgresql["bin_dir"] + "/postgres", "-D", settings.data] + ["--%s=%s" % pair for pair in values.items()]
 

@@ -4,6 +4,7 @@ state directory.
 
 import json
 import os
+import re
 import subprocess
 import sys
 import threading
@@ -11,6 +12,7 @@ import time
 from typing import Any, Callable, Dict, Union
 
 from howdah.member.backlog_watch import BacklogWatch
+from howdah.member.backup_result import BackupResultWatch
 from howdah.member.divergence import DivergenceWatch
 from howdah.member.evidence import Evidence, Fault
 from howdah.member.fence import WATCH_PERIOD, Fence
@@ -18,6 +20,8 @@ from howdah.member.final_wal import PrimaryWatch
 from howdah.member.losses import LossWatch
 from howdah.member.probes import ActivityProbe, postmaster_pid, probe_disks, probe_period, probe_server
 from howdah.member.processes import log, read, replace_file
+from howdah.member.rejoin_watch import LoginWatch, SlotWatch
+from howdah.member.repository_watch import RepositoryWatch
 from howdah.member.scheduled_restart import ScheduledRestartWatch
 from howdah.member.settings import Settings, read_settings
 from howdah.member.shutdown import ShutdownWatch
@@ -47,6 +51,11 @@ def reported(fault: Fault) -> Dict[str, str]:
     return {"kind": fault.kind, "detail": fault.detail, **({"error": fault.error} if fault.error else {})}
 
 
+def finding(metric: str, **labels: Any) -> str:
+    texts = ('%s="%s"' % (name, re.sub(r"[^ !#-\[\]-~]", "'", str(value))[:200]) for name, value in labels.items())
+    return "%s{%s} 1" % (metric, ",".join(texts))
+
+
 def metrics(state: Dict[str, Any]) -> str:
     first, is_fenced = state["faults"][0]["kind"] if state["faults"] else "", state["fence"].get("active", False)
     lines = ['stalled{cause="%s"} %d' % (kind, kind == first) for kind in ("disk", "server", "wal", "standby")]
@@ -57,6 +66,14 @@ def metrics(state: Dict[str, Any]) -> str:
         "backlog_files %d" % state["backlog"].get("files", 0),
         "wal_command_fails %d" % state["wal_command_fails"],
     ]
+    lines += sorted({finding("login_fails", role=each["role"], error=each["error"]) for each in state["logins"]})
+    lines += [finding("slot_missing", slot=name) for name in state["missing_slots"]]
+    lines += [
+        finding("backup_failed", repo=each["repository"], type=each["type"], error=each["error"])
+        for each in state["failed_backups"]
+    ]
+    if state["repositories"].get("error"):
+        lines.append(finding("repository_down", repo=state["repositories"]["down"]))
     failing = [failure["program"].lower() for failure in state["start_failures"]]
     services = [
         'howdah_service_would_not_start{service="%s"} %d\n' % (name, name in failing)
@@ -79,6 +96,8 @@ class MemberCheck:
         self.site = SiteWatch(settings, self.activity) if settings.peer else None
         self.backlog = BacklogWatch(settings, self.activity, self.state.get("backlog", {}))
         self.start = StartWatch(settings)
+        self.logins, self.slots = LoginWatch(settings), SlotWatch(settings, self.activity)
+        self.backups, self.repositories = BackupResultWatch(settings), RepositoryWatch(settings.cluster, settings.data)
         self.wal_command_fails = False
         self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
 
@@ -111,6 +130,9 @@ class MemberCheck:
         """An update of Python or Patroni can break it, which would otherwise show only at the next failover."""
         self.wal_command_fails = bool(subprocess.call([WAL_COMMAND, self.settings.cluster, "check"]))
 
+    def watch_repositories(self) -> None:
+        self.repositories.run(self.activity.is_primary(), bool(postmaster_pid(self.settings)))
+
     def cache_histories(self) -> None:
         if self.activity.is_in_cluster():
             cache_archived_histories(Wal(self.settings.cluster, self.settings.data))
@@ -135,6 +157,10 @@ class MemberCheck:
             "backlog": self.backlog.report,
             "wal_command_fails": self.wal_command_fails,
             "start_failures": self.start.reports(),
+            "logins": self.logins.report(),
+            "missing_slots": self.slots.report(),
+            "failed_backups": self.backups.report,
+            "repositories": self.repositories.report(),
             "losses": self.losses.summaries(),
             "site": site.report._asdict() if site and site.report else {},
         }
@@ -158,6 +184,8 @@ def main() -> None:
     repeat(1, check.losses.run)
     repeat(2, check.start.run)
     repeat(5, ScheduledRestartWatch(check.settings, check.start.reports).run)
+    repeat(0.5, check.logins.run)
+    repeat(5, check.slots.run)
     repeat(1, check.write_state)
     if check.site:
         repeat(4, check.site.run)
@@ -165,6 +193,8 @@ def main() -> None:
     if check.settings.archives:
         repeat(2, check.note_lost_leader)
         repeat(2, check.share_histories)
+        repeat(1, check.watch_repositories)
+        repeat(1, check.backups.run)
         repeat(5, check.backlog.count)
         repeat(5, check.backlog.run)
         repeat(30, check.test_wal_command)

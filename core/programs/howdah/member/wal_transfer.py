@@ -17,6 +17,7 @@ from typing import List, Optional
 from howdah.member.backlog import keep_unarchived, restore_kept
 from howdah.member.processes import SERVER_NAMES, Process, log, processes, read, replace_file, server_is
 from howdah.member.requeue import REQUEUED, hold_received, requeue_received
+from howdah.member.single_repository import NUMBERS, SingleRepository, is_separate, separate_directory
 from howdah.member.wal_directory import Wal, copy
 from howdah.wal import (
     DIFFERENT_COPY,
@@ -30,6 +31,7 @@ from howdah.wal import (
 
 STALL_SECONDS = 3  # without any I/O
 SHUTDOWN_SECONDS = 30  # of archiving that does make progress
+SEPARATE_SECONDS = 60  # as pgBackRest's archive-timeout
 ERROR_SECONDS = 10  # for which a failed download is not tried again
 MISSING_SECONDS = 4  # for which a file is not looked up again; a standby repeats its search every 5 seconds
 RESULT_SECONDS = 300  # for which a download that ended late is kept
@@ -239,6 +241,21 @@ def provide_skipped_histories(wal: Wal, history: str) -> None:
             open(wal.status(name + ".done"), "w").close()
 
 
+def await_separate_push(wal: Wal, name: str) -> Optional[int]:
+    """While the member check archives to each repository by itself (repository_watch.py). None if it does not."""
+    began = time.monotonic()
+    while is_separate(wal.stanza):
+        if all(SingleRepository(wal.stanza, number).has(name) for number in NUMBERS):
+            return 0
+        error, seconds = read(separate_directory(wal.stanza) + "/error"), time.monotonic() - began
+        is_stopping = server_is("stopping", wal.data)
+        if seconds > STALL_SECONDS if is_stopping else error or seconds > SEPARATE_SECONDS:
+            log("could not archive %s: %s" % (name, error or "the repositories are slow"))
+            return STOP_ARCHIVER if is_stopping else FAILED
+        time.sleep(0.05)
+    return None
+
+
 def push(wal: Wal, path: str) -> int:
     name, is_offline = os.path.basename(path), os.path.isabs(path)
     try:
@@ -255,6 +272,9 @@ def push(wal: Wal, path: str) -> int:
 
     if is_overdue():
         return STOP_ARCHIVER
+    separate = None if is_offline else await_separate_push(wal, name)
+    if separate is not None:
+        return separate
     transfer = Transfer(wal.pgbackrest("archive-push", path), "archive-push")
     while not transfer.has_ended():
         if (is_offline or server_is("stopping", wal.data)) and (transfer.is_stalled() or is_overdue()):

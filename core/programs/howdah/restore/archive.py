@@ -73,7 +73,7 @@ class Archive:
     def forks(self, timeline: int) -> List[Fork]:
         """Where each ancestor of the timeline ends, oldest first."""
         if self.histories.get(timeline, []) is None:
-            text = output_of(run(pgbackrest("repo-get", "%s/%08X.history" % (self.folder, timeline))))
+            text = output_of(run(pgbackrest("--stanza=" + RESTORE.stanza, "repo-get", "%s/%08X.history" % (self.folder, timeline))))
             rows = parse_history(text)
             # After a recovery to before an earlier fork, the file still lists that fork. The positions then do not ascend.
             self.histories[timeline] = [fork._replace(lsn=min(later.lsn for later in rows[index:])) for index, fork in enumerate(rows)]

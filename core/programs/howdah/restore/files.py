@@ -51,7 +51,7 @@ class FileMeter:
 
 def manifest_of(backup: Backup) -> str:
     for name in ("backup.manifest", "backup.manifest.copy"):
-        result = run(pgbackrest("repo-get", "backup/%s/%s/%s" % (RESTORE.stanza, backup["label"], name)))
+        result = run(pgbackrest("--stanza=" + RESTORE.stanza, "repo-get", "backup/%s/%s/%s" % (RESTORE.stanza, backup["label"], name)))
         if result.returncode not in DAMAGE_CODES and "[backup:target]" in output_of(result):
             return result.stdout
     raise Damaged()

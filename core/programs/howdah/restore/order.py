@@ -11,6 +11,7 @@ class RestoreOrder(Order):
     stanza: str
     repository: int  # 0 = either
     repository_path: str = ""  # read the repository under this former path
+    former_cipher: str = ""  # the directory in which a deployment has kept the passphrase of that path
     repository_time: str = ""  # and as it was at this time
     used_timeline: int = 0  # the highest of the cluster, which that repository may not know
     timeline: int  # 0 = to be found in the archive
@@ -45,5 +46,7 @@ def select_repository(number: int) -> None:
         os.environ["PGBACKREST_REPO"] = str(number)
     if RESTORE.repository_path:
         os.environ["PGBACKREST_REPO%d_PATH" % number] = RESTORE.repository_path
+    if os.path.isdir(RESTORE.former_cipher):
+        os.environ["PGBACKREST_CONFIG_INCLUDE_PATH"] = RESTORE.former_cipher
     if RESTORE.repository_time:
         os.environ["PGBACKREST_REPO_TARGET_TIME"] = RESTORE.repository_time

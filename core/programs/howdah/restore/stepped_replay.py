@@ -6,14 +6,14 @@ beyond the step instead: restore_command refuses later segments, and pg_wal has 
 
 import collections
 import os
-import re
 import shlex
 import sys
 import time
 from typing import Optional
 
-from howdah.process import Stop, output_of, run, values_of, write_synced
+from howdah.process import Stop, values_of, write_synced
 from howdah.restore.archive import Archive, Backup, fetch_command
+from howdah.server.limits import recorded_limits
 from howdah.server.member import MEMBER, program, psql
 from howdah.server.private import Server
 from howdah.server.resources import shared_buffers
@@ -21,8 +21,6 @@ from howdah.wal import parse_lsn, timeline_of
 
 MOST_REQUESTS = 100  # for one segment within a step; the server asks again and again at a record that it cannot read
 STALLED_SECONDS = 1800  # without a replayed record or a request for WAL
-LIMITS = {"max_connections": "max_connections", "max_wal_senders": "max_wal_senders", "max_worker_processes": "max_worker_processes",
-          "max_prepared_transactions": "max_prepared_xacts", "max_locks_per_transaction": "max_locks_per_xact"}  # and their names in pg_control
 
 
 class SteppedReplay:
@@ -37,11 +35,10 @@ class SteppedReplay:
 
     def start(self) -> Server:
         """A standby needs the limits that the primary had."""
-        control = output_of(run([program("pg_controldata"), MEMBER.copy]))
-        settings = {name: re.findall(label + r" setting: +(\d+)", control)[0] for name, label in LIMITS.items()}
+        settings = recorded_limits(program("pg_controldata"), MEMBER.copy)
         settings["timescaledb.disable_load"] = "on"  # an update may have removed the library
         gate = 'case %f in *.history) ;; *) echo %f >>{0}/requests; [ "$(echo %f | cut -c 9-)" \\< "$(cat {0}/gate)" ] || exit 1 ;; esac; '
-        return Server(self.socket, hot_standby="on", archive_command="", restore_command=gate.format(shlex.quote(self.socket)) + fetch_command(),
+        return Server(self.socket, watched=False, hot_standby="on", archive_command="", restore_command=gate.format(shlex.quote(self.socket)) + fetch_command(),
                       recovery_target_timeline="current" if self.is_own else str(self.timeline), recovery_min_apply_delay="0", primary_conninfo="",
                       primary_slot_name="", wal_retrieve_retry_interval="50ms", wal_keep_size="0", shared_buffers=self.buffers, **settings)
 

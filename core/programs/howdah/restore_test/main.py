@@ -8,6 +8,7 @@ import sys
 import tempfile
 import threading
 import time
+from contextlib import suppress
 from typing import IO, Optional
 
 from howdah.process import Stop, run
@@ -148,6 +149,9 @@ def main() -> None:
             if is_locked:
                 clean_up()
         return
+    with suppress(OSError), open("/etc/pgbackrest.conf", "rb") as config:
+        if b"\npriority=" in config.read():  # pgBackRest would fail to raise the priority of this unit
+            os.environ["PGBACKREST_PRIORITY"] = "19"
     election = Election() if TEST.shared_schedule else None
     passed = []
     for repository in TEST.repositories:

@@ -12,6 +12,7 @@ from typing import Any, Callable, Dict, List, Optional
 
 from howdah.process import output_of, run, values_of
 from howdah.server.layout import copy_directories, refuse_shared_parts, remove_unlinked_parts
+from howdah.server.limits import EXCEEDED, replay_limits
 from howdah.server.member import MEMBER, program, psql
 from howdah.server.redirect import Redirects
 from howdah.server.settings import major_version, private_server_settings
@@ -49,6 +50,7 @@ class Server:
     def __init__(self, scratch: str, *options: str, watched: bool = False, **settings: str) -> None:
         self.socket = scratch
         self.lines: List[str] = []
+        self.limits: Dict[str, int] = {}
         self.segment = ""  # the last one from the archive
         settings = dict(private_server_settings(scratch, major_version(MEMBER.copy)), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on",
                         **added_libraries(), **settings)
@@ -93,13 +95,22 @@ class Server:
         return False
 
     def restarts(self) -> bool:
-        """Starts the server again if it has exited at a new tablespace."""
+        """Starts the server again if it has exited at a new tablespace, or at a limit that the primary had raised."""
         self.reader.join()
-        if not self.redirects or self.watch.full or not self.redirects.add_from("".join(self.lines[self.first_line:])):
+        log = "".join(self.lines[self.first_line:])
+        if self.watch.full or not (self.redirects and self.redirects.add_from(log) or EXCEEDED.search(log) and self.raise_limits()):
             return False
         self.watch.end()
         self.start()
         return True
+
+    def raise_limits(self) -> bool:
+        """The replay starts again at the last restartpoint, so a limit that was lowered since must stay as high as it was."""
+        former = dict(self.limits)
+        for name, value in replay_limits(program("pg_controldata"), MEMBER.copy).items():
+            self.limits[name] = max(int(value), former.get(name, 0))
+        self.argv += ["--%s=%d" % pair for pair in self.limits.items()]
+        return self.limits != former
 
     def stop(self) -> None:
         if self.process.poll() is None and not self.watch.full:

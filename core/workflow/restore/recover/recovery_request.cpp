@@ -35,6 +35,7 @@ SurveyOptions restoreSurvey(const RestoreOrder &order)
                 FactRequest request = watchRequest(project, host, Look::Repository);
                 request.sizes = host.has(Role::Postgres);
                 request.formerPath = order.earlier.path;
+                request.formerCipher = formerCipherDirectory(project.cluster, order.repository, order.earlier.path);
                 request.repositoryTime = repositoryTargetTime(order.earlier);
                 return request;
             }};

@@ -59,7 +59,7 @@ TEST(PlanSummary, DescribesANewCluster)
                    Full: Sun 01:00:00; differential: Mon..Sat 01:00:00; retention in days: 7
   Restarts         None
   Downtime         None: the cluster is new
-  Warnings         pg1: lets clients log in as postgres, with superuser or replication privileges
+  Warnings         pg1: the deployment lets clients log in as postgres, with superuser or replication privileges
 )"));
 }
 

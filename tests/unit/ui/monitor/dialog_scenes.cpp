@@ -16,6 +16,7 @@
 #include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
+#include "ui/monitor/backups/restore_point_dialog.h"
 #include "ui/monitor/backups/restore_test_dialog.h"
 #include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/drill/drill_dialog.h"
@@ -375,6 +376,7 @@ std::vector<Scene> monitorDialogScenes()
                    return made;
                }),
         dialog("backup", plain, [](ui::Workspace &workspace) { return new ui::BackupDialog(workspace); }),
+        dialog("restore-point", plain, [](ui::Workspace &workspace) { return new ui::RestorePointDialog(workspace); }),
         dialog("restore-test", plain, [](ui::Workspace &workspace) { return new ui::RestoreTestDialog(workspace); }),
     };
 }

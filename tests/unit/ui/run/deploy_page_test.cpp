@@ -107,7 +107,7 @@ TEST_F(DeployPages, CountsStepsAndFillsTheLogs)
     SampleRun run(workspace->document.project());
     run.runSteps(10);
     workspace->deployment.replay(run.compared, run.events, {});
-    EXPECT_TRUE(says("10 of 41 steps done"));
+    EXPECT_TRUE(says("10 of 42 steps done"));
     EXPECT_TRUE(page.logs()->isVisible());
     EXPECT_TRUE(page.logs()->log("pg1")->view()->visibleText().contains("1 Install packages"));
     EXPECT_GT(page.logs()->merged()->buffer().size(), page.logs()->log("pg1")->view()->buffer().size());
@@ -295,7 +295,7 @@ TEST_F(DeployPages, ASecondRunStartsWithAnEmptyPage)
     again.runSteps(2);
     workspace->deployment.replay(again.compared, again.events, {});
     EXPECT_FALSE(says("The old failure"));
-    EXPECT_TRUE(says("2 of 41 steps done"));
+    EXPECT_TRUE(says("2 of 42 steps done"));
 }
 
 TEST_F(DeployPages, ARealRunEndsInItsFailure)

@@ -105,9 +105,10 @@ TEST(Repositories, BlockIncrementalAndSftpRequireARecentPgbackrestOnEveryMember)
 
     simulation.facts["pg3"].installed["pgbackrest"] = "2.47-1";
     const Plan sftp = changedTo(simulation, withSftpSecond()).plan();
-    ASSERT_EQ(sftp.blocked.size(), 1U);
-    EXPECT_TRUE(sftp.blocked.front().what.contains("an SFTP repository"));
+    ASSERT_EQ(sftp.blocked.size(), 2U);
+    EXPECT_TRUE(sftp.blocked.back().what.contains("an SFTP repository"));
 
+    simulation.facts["pg3"].installed["pgbackrest"] = "2.51-1";
     simulation.run();
     EXPECT_FALSE(contentIn(simulation.facts["pg1"], config).contains("-block="));
 }
