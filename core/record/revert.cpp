@@ -194,7 +194,7 @@ Result<Revert> planRevert(const ClusterRecord &record, int revision, const Proje
             revert.keptEdits.push_back(edit);
     }
     for (const RecordedChange &change : revert.changes) {
-        if (const std::optional<RevertLimit> limit = limitOfChange(change))
+        if (const std::optional<RevertLimit> limit = limitOfChange(change, *earlier))
             revert.limits.push_back(*limit);
     }
     revert.limits.push_back(

@@ -24,6 +24,7 @@ QString name(RevertLimit::Kind kind)
     case Role: return QStringLiteral("role");
     case Slot: return QStringLiteral("slot");
     case Package: return QStringLiteral("package");
+    case Unmanaged: return QStringLiteral("unmanaged");
     }
     return {};
 }
@@ -52,7 +53,7 @@ std::optional<RevertLimit> limitOfKey(const QString &key)
     return std::nullopt;
 }
 
-std::optional<RevertLimit> limitOfChange(const RecordedChange &change)
+std::optional<RevertLimit> limitOfChange(const RecordedChange &change, const Project &earlier)
 {
     using Kind = RevertLimit::Kind;
     const QString list = change.key.section(u'[', 0, 0);
@@ -75,6 +76,12 @@ std::optional<RevertLimit> limitOfChange(const RecordedChange &change)
         return limit(Kind::Role, RecordText::tr("User %1 may get a new password."));
     if (removes && (list == u"postgres.extensions" || list == u"packages.extra"))
         return limit(Kind::Package, RecordText::tr("The packages of %1 stay installed."));
+    if ((change.key == u"patroni.synchronous_node_count" && !earlier.patroni.synchronousNodeCount)
+        || (change.key == u"patroni.primary_start_timeout" && !earlier.patroni.primaryStartTimeout)
+        || (change.key == u"patroni.failsafe_mode" && earlier.patroni.failsafeMode == FailsafeMode::Unmanaged))
+        return RevertLimit{Kind::Unmanaged, change.key,
+                           RecordText::tr("%1 becomes unmanaged, so the cluster keeps the value %2.")
+                               .arg(shortLine(change.key), shortLine(change.before))};
     return std::nullopt;
 }
 

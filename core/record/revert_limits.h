@@ -6,7 +6,20 @@ namespace howdah {
 
 /// Something that a revert does not undo.
 struct RevertLimit {
-    enum class Kind { Data, Host, Version, Fixed, LocalFile, Unreadable, Secret, Database, Role, Slot, Package };
+    enum class Kind {
+        Data,
+        Host,
+        Version,
+        Fixed,
+        LocalFile,
+        Unreadable,
+        Secret,
+        Database,
+        Role,
+        Slot,
+        Package,
+        Unmanaged
+    };
     Kind kind = Kind::Data;
     QString key;  ///< of the setting; "" = it concerns none
     QString text; ///< whole sentences
@@ -18,6 +31,6 @@ struct RevertLimit {
 /// Why a revert leaves this setting as it is; absent if it may change it.
 [[nodiscard]] std::optional<RevertLimit> limitOfKey(const QString &key);
 /// What remains of the later deployments although this change reverts their setting.
-[[nodiscard]] std::optional<RevertLimit> limitOfChange(const RecordedChange &change);
+[[nodiscard]] std::optional<RevertLimit> limitOfChange(const RecordedChange &change, const Project &earlier);
 
 } // namespace howdah

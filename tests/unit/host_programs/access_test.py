@@ -51,6 +51,13 @@ def test_a_revoked_grant_is_reported_and_not_repeated(server):
     assert can(server, "other", "salaries")
 
 
+def test_a_trial_names_the_setting_that_the_server_rejects_and_changes_nothing(server):
+    roles = {"bi": dict(READER, **{"set:timezone": "Europe/Berln", "set:work_mem": "5MB", "set:search_path": "a, b"})}
+    output = server.run("access.main", "", json.dumps({"roles": roles, "databases": DATABASES}), mode="try").output
+    assert [line.split("\t")[:4] for line in output.splitlines()] == [["howdah-trial", "refused", "PostgreSQL", "bi: timezone = 'Europe/Berln'"]]
+    assert server.sql("SELECT count(*) FROM pg_roles WHERE rolname IN ('bi', 'howdah_trial')") == "0"
+
+
 def test_only_what_was_set_is_undone(server):
     server.sql("CREATE ROLE old LOGIN PASSWORD 'x' CONNECTION LIMIT 5 IN ROLE app; ALTER ROLE old SET search_path = \"$user\", a")
     before = server.sql("SELECT rolpassword FROM pg_authid WHERE rolname = 'old'")

@@ -174,10 +174,12 @@ TEST_F(Reverts, NameWhatTheyCannotUndo)
         edited.postgres.databases.push_back({"hr", "hr", {}});
         edited.postgres.users = {{.name = "bi", .access = {{"hr", "read-only"}}}};
         edited.packages.extra << "htop";
+        edited.patroni.synchronousNodeCount = 2;
     });
     EXPECT_EQ(limits(), "database postgres.databases[hr], fixed postgres.tablespaces[fast], host hosts[lb2], "
                         "local-file backup.s3.ca_file, package packages.extra[htop], role postgres.users[bi], secret, "
-                        "slot postgres.slots[feed], slot postgres.slots[old], version postgres.version");
+                        "slot postgres.slots[feed], slot postgres.slots[old], "
+                        "unmanaged patroni.synchronous_node_count, version postgres.version");
     const Project reverted = revert().project;
     EXPECT_TRUE(reverted.hosts == project.hosts);
     EXPECT_EQ(reverted.postgres.version, 18);

@@ -223,6 +223,15 @@ void planFirstBackup(const PlanContext &context, const Host &leader, const Repos
     plan.add(std::move(step));
 }
 
+void removeUnusedFiles(const HostFacts &facts, QStringList paths, StepBuilder &step)
+{
+    paths.removeIf([&](const QString &path) { return facts.file(path).kind != FileKind::File; });
+    if (!paths.isEmpty())
+        step.add(Act::always(PlanText::tr("Remove %1").arg(paths.join(QStringLiteral(", "))),
+                             {Command::program(QStringList{QStringLiteral("rm"), QStringLiteral("-f")} + paths),
+                              Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
+}
+
 void addSchedule(const PlanContext &context, const Host &host, const Repository &repository, StepBuilder &step)
 {
     const QString &cluster = context.project.cluster;
@@ -268,8 +277,12 @@ void addSchedule(const PlanContext &context, const Host &host, const Repository 
                          .onChange = timersChange ? OnChange::Restart : OnChange::Nothing,
                          .unitFileChanged = filesChange,
                          .alike = timers.mid(1)});
-    for (const QString &timer : without)
+    QStringList unused;
+    for (const QString &timer : without) {
         step.add(StoppedService{timer, PlanText::tr("the project does not schedule this backup type")});
+        unused << ClusterPaths::unitFile(timer);
+    }
+    removeUnusedFiles(context.factsOf(host), unused, step);
 }
 
 /// Removes the timers of a second repository that the project no longer has, and any private key that is no longer used.
@@ -294,11 +307,7 @@ void planRepositoryRemoval(const PlanContext &context, const Host &host, PlanBui
         if (repository.type != RepositoryType::Sftp)
             unused << sftpKeyFile(repository);
     }
-    unused.removeIf([&](const QString &path) { return facts.file(path).kind != FileKind::File; });
-    if (!unused.isEmpty())
-        step.add(Act::always(PlanText::tr("Remove %1").arg(unused.join(QStringLiteral(", "))),
-                             {Command::program(QStringList{QStringLiteral("rm"), QStringLiteral("-f")} + unused),
-                              Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
+    removeUnusedFiles(facts, unused, step);
     plan.add(std::move(step));
 }
 

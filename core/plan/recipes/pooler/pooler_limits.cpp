@@ -14,6 +14,7 @@ std::vector<Loss> poolerLimitLosses(const Project &project, const HostFacts &fac
 {
     const PoolerSettings &wanted = project.pooler;
     const QString config = primaryPooler(project).config;
+    const int poolSize = wanted.poolSize > 0 ? wanted.poolSize : safePoolSize(project);
     const bool isCounted = !facts.poolers.isEmpty();
     int clients = 0;
     for (const PoolerFact &pooler : facts.poolers)
@@ -29,24 +30,23 @@ std::vector<Loss> poolerLimitLosses(const Project &project, const HostFacts &fac
              false});
     // Each client keeps its server connection, so the next one waits until another disconnects.
     const bool isTighter =
-        wanted.poolSize < configuredPoolerNumber(facts, config, QStringLiteral("default_pool_size"))
+        poolSize < configuredPoolerNumber(facts, config, QStringLiteral("default_pool_size"))
         || facts.file(config).content.value_or(Secret()).reveal().contains("pool_mode = transaction");
-    if (wanted.mode == PoolMode::Session && isTighter && (!isCounted || wanted.poolSize <= std::max(clients, 1)))
+    if (wanted.mode == PoolMode::Session && isTighter && (!isCounted || poolSize <= std::max(clients, 1)))
         losses.push_back(
             {PlanText::tr("the service of every client beyond pooler.pool_size = %1, which waits in session mode")
-                 .arg(wanted.poolSize),
+                 .arg(poolSize),
              {count},
              false});
-    const qint64 connections = pooledConnections(project, wanted.poolSize);
+    const qint64 connections = pooledConnections(project, poolSize);
     const int limit = maxConnectionsOf(project.postgres);
-    if (connections >= limit
-        && wanted.poolSize > configuredPoolerNumber(facts, config, QStringLiteral("default_pool_size")))
-        losses.push_back({PlanText::tr("new client connections, which fail under load with pooler.pool_size = %1")
-                              .arg(wanted.poolSize),
-                          {PlanText::tr("the poolers can open %1 server connections, but max_connections is %2")
-                               .arg(connections)
-                               .arg(limit)},
-                          false});
+    if (connections >= limit && poolSize > configuredPoolerNumber(facts, config, QStringLiteral("default_pool_size")))
+        losses.push_back(
+            {PlanText::tr("new client connections, which fail under load with pooler.pool_size = %1").arg(poolSize),
+             {PlanText::tr("the poolers can open %1 server connections, but max_connections is %2")
+                  .arg(connections)
+                  .arg(limit)},
+             false});
     return losses;
 }
 

@@ -249,6 +249,8 @@ void planUsers(const PlanContext &context, PlanBuilder &plan)
     }
     if (!isApplied(*applied, wanted) || restoresData(context))
         addUserChanges(context, *applied, wanted, step);
+    if (server != nullptr && !isApplied(*applied, wanted))
+        plan.addTrial({leader.name, accessProgram(context.project, "try").withInput(accessJson(wanted, false))});
     plan.add(std::move(step));
     planSessions(context, *applied, plan);
 }

@@ -1,4 +1,7 @@
-"""Runs on a member's own server. To apply, it reads two lines of JSON from stdin: the wanted state, and the verifiers of passwords by login."""
+"""Runs on a member's own server. To apply, it reads two lines of JSON from stdin: the wanted state, and the verifiers of passwords by login.
+
+To try, it reads only the first.
+"""
 
 import json
 import sys
@@ -9,6 +12,7 @@ from howdah.access.apply import apply_access, deployed_state, repair_access
 from howdah.access.catalog import Catalog, execute
 from howdah.access.inspect import inspect_access
 from howdah.access.roles import items_after
+from howdah.access.trial import try_settings
 from howdah.order import Order
 from howdah.server.member import MEMBER
 from howdah.server.sql import sql_string
@@ -39,6 +43,8 @@ def main() -> None:
     if ACCESS.mode == "apply":
         wanted, passwords = (json.loads(line.decode("utf-8")) for line in sys.stdin.buffer)
         apply_access(socket, wanted, passwords)
+    elif ACCESS.mode == "try":
+        try_settings(socket, json.loads(sys.stdin.buffer.read().decode("utf-8")))
     elif ACCESS.mode == "disconnect":
         disconnect(socket, ACCESS.names)
     elif ACCESS.mode == "repair":

@@ -85,6 +85,7 @@ TEST(Pooler, LimitsThatLockOutClientsRequireConfirmation)
     EXPECT_EQ(lossesAfter(36, 10, false), 1U);
     EXPECT_EQ(lossesAfter(36, 35, true, PoolMode::Session), 1U);
     EXPECT_EQ(lossesAfter(36, 36, true, PoolMode::Session), 0U);
+    EXPECT_EQ(lossesAfter(36, 0, true, PoolMode::Session), 0U) << "0 stands for the computed size";
 }
 
 TEST(Pooler, enabling_interrupts_nothing_and_converges)
