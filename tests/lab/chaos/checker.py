@@ -6,6 +6,8 @@ Each line of a history is a JSON object with an "event"; times are seconds since
     fault      kind, hosts (separated by blanks), start, end
     round      step, end (of its faults and of a pause), healthy (when, or null)
     status     start, end, healthy, alerts ("KIND HOST")
+    operation  name, command, target, start, end, exit; before and after (for each member that answers: started, and the
+               timeline of a primary); found (whether the backup or the deployed value exists after the round)
     fence      host, at
     losses     timelines: the output of howdahctl history --losses
     surviving  rows: on the leader at the end
@@ -23,6 +25,7 @@ FENCE_SECONDS = 5
 SETTLED_SECONDS = 30
 MEMBERS = 3
 UNNOTICED_SECONDS = 30
+REFUSED = (2, 4)
 THROUGH_ENDPOINT = ("endpoint", "session")
 
 
@@ -159,6 +162,68 @@ def restores_all_rows(history):
             yield f"the restore lacks {len(missing)} rows"
 
 
+def victims(history, operation):
+    """The hosts that a fault can have changed during the operation."""
+    recent = (
+        f
+        for f in history["fault"]
+        if f["start"] <= operation["end"] and operation["start"] <= f["end"] + CONTROL_SECONDS
+    )
+    return {host for fault in recent for host in fault["hosts"].split()}
+
+
+def primaries(states):
+    return {member: state["timeline"] for member, state in states.items() if state["timeline"]}
+
+
+def has_had_its_effect(operation):
+    """None if that is unknown."""
+    before, after = (operation[moment].get(operation["target"]) for moment in ("before", "after"))
+    if not (before and after):
+        return operation["found"]
+    if operation["name"] == "switchover":
+        return bool(after["timeline"]) and not before["timeline"]
+    return after["started"] != before["started"]
+
+
+def lost_from(history, timelines):
+    return [row for row in lost_rows(history) if row["timeline"] in timelines]
+
+
+def operations_keep_their_promises(history):
+    for operation in (operation for operation in history["operation"] if operation["exit"] == 0):
+        if has_had_its_effect(operation) is False:
+            yield f"{operation['command']} succeeded at {operation['end']:.0f}, without its effect"
+        ended = {timeline - 1 for timeline in primaries(operation["after"]).values()}
+        lost = lost_from(history, ended & set(primaries(operation["before"]).values()))
+        if operation["name"] == "switchover" and lost:
+            yield f"{operation['command']} succeeded at {operation['end']:.0f}, and lost {len(lost)} rows"
+
+
+def refusals_change_nothing(history):
+    """A fault of the target or the primary can restart or promote the target by itself."""
+    for operation in (operation for operation in history["operation"] if operation["exit"] in REFUSED):
+        is_exposed = operation["target"] and victims(history, operation) & {
+            operation["target"],
+            *primaries(operation["before"]),
+        }
+        if has_had_its_effect(operation) and not is_exposed:
+            yield f"{operation['command']} was refused at {operation['end']:.0f}, but had its effect"
+
+
+def advice_does_no_harm(history):
+    """It runs without --confirm, so only the preview of `stop` warns of anything."""
+    for operation in history["operation"]:
+        if operation["name"] != "advice" or operation["command"].startswith("stop "):
+            continue
+        unharmed = operation["before"].keys() - victims(history, operation)
+        lost = lost_from(
+            history, {timeline for member, timeline in primaries(operation["before"]).items() if member in unharmed}
+        )
+        if lost or unharmed - operation["after"].keys():
+            yield f"the advice {operation['command']} lost {len(lost)} rows, and left {sorted(operation['after'])} running"
+
+
 RULES = [
     recovers,
     writes_return,
@@ -172,6 +237,9 @@ RULES = [
     finds_the_leader,
     status_gives_a_reason,
     restores_all_rows,
+    operations_keep_their_promises,
+    refusals_change_nothing,
+    advice_does_no_harm,
 ]
 
 
@@ -189,7 +257,7 @@ def main():
         with open(path, encoding="utf-8") as file:
             events += map(json.loads, file)
     counts, found = collections.Counter(event["event"] for event in events), violations(events)
-    print(", ".join(f"{event}: {counts[event]}" for event in ("fault", "row", "status", "fence")))
+    print(", ".join(f"{event}: {counts[event]}" for event in ("fault", "operation", "row", "status", "fence")))
     for rule, text in found:
         print(f"{rule}: {text}")
     return 1 if found or not counts["row"] else 0

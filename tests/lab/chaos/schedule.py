@@ -3,6 +3,7 @@
 The first line is "cluster default" or "cluster full". Each other line is one step, and can be deleted to shorten the schedule:
 
     do ACTION                                  what a DBA does
+    during DELAY OPERATION                     what a DBA does with Howdah, DELAY seconds after the next fault has begun
     fault KIND VICTIM SECONDS [DELAY KIND VICTIM SECONDS]    the second fault begins DELAY seconds after the first
 """
 
@@ -31,11 +32,14 @@ VICTIMS = {
     "haproxy-hangs": ["balancer"],
     "pooler-hangs": ["balancer"],
 }
+PORTS = {f"{port}-port-{direction}" for port in ("postgres", "rest", "etcd") for direction in ("in", "out")}
+VICTIMS.update({kind: ["leader", "leader", "standby", "replica"] for kind in sorted(PORTS)})
 # The lab cannot combine these with another fault of the same host.
 EXCLUSIVE = {"power", "suspend", "disk-fails", "wal-disk-hangs", "data-disk-hangs"}
-NETWORK = {"cut", "split", "packet-loss"}
+NETWORK = {"cut", "split", "packet-loss"} | PORTS
 ACTIONS = """pc-pause pc-pause pc-switchover pc-restart pc-reinit pc-edit-config reload-haproxy reload-patroni
     switchover restart reinit backup deploy""".split()
+OPERATIONS = "switchover switchover restart restart-leader deploy reinit backup update advice advice advice".split()
 LIMITS = [10, 25, 30, 40, 70]  # retry_timeout, primary_start_timeout, ttl, the fence, and the failover after it
 
 
@@ -58,11 +62,13 @@ def can_overlap(first, second):
 def schedule(cluster, seed, faults):
     rng, lines = random.Random(f"{cluster} {seed}"), [f"cluster {cluster}"]
     while faults > 0:
-        if rng.random() < 0.6:
+        if rng.random() < 0.3:
             lines.append("do " + rng.choice(ACTIONS))
         first, second = choose_fault(rng, cluster), choose_fault(rng, cluster)
         is_double = faults > 1 and rng.random() < 0.6 and can_overlap(first, second)
         words = [*first, rng.randint(0, first[2]), *second] if is_double else first
+        if rng.random() < 0.85:
+            lines.append(f"during {rng.randint(0, first[2] + 5)} {rng.choice(OPERATIONS)}")
         lines.append("fault " + " ".join(map(str, words)))
         faults -= 2 if is_double else 1
     return lines

@@ -20,7 +20,7 @@ END = time.monotonic() + 4 * 3600
 
 def insert(name, target, count, pause):
     host, port = target.split(":")
-    connection = None
+    connection, opened = None, time.time()
     try:
         # Like an application, it notices a dead server.
         connection = psycopg2.connect(
@@ -33,7 +33,7 @@ def insert(name, target, count, pause):
             cursor.execute(INSERT, [row["n"]])
             server, xid, timeline, synchronous = cursor.fetchone()
             row.update(at=time.time(), server=server, xid=xid, timeline=int(timeline, 16), synchronous=synchronous)
-            sys.stdout.write(json.dumps(row) + "\n")
+            sys.stdout.write(json.dumps(dict(row, connection=opened)) + "\n")
             sys.stdout.flush()
             time.sleep(pause)
     except psycopg2.Error:

@@ -22,6 +22,20 @@ fault_split() {
     done
 }
 fault_packet-loss() { for host; do undo+=("$lab heal $host") && "$lab" degrade "$host"; done; }
+# DIRECTION PORT HOST: other hosts cannot reach this port of the host (in), or the host cannot reach theirs (out).
+block_port() {
+    local field=daddr table=howdah_$3_$1_$2
+    [[ $1 == in ]] || field=saddr
+    undo+=("nft delete table bridge $table")
+    nft -f - <<<"table bridge $table { chain drops { type filter hook prerouting priority 0
+        ip $field ${addresses[$3]} tcp dport $2 drop; }; }"
+}
+fault_postgres-port-in() { block_port in 5432 "$@"; }
+fault_postgres-port-out() { block_port out 5432 "$@"; }
+fault_rest-port-in() { block_port in 8008 "$@"; }
+fault_rest-port-out() { block_port out 8008 "$@"; }
+fault_etcd-port-in() { block_port in 2379 "$@"; }
+fault_etcd-port-out() { block_port out 2379 "$@"; }
 # As a paused virtual machine.
 fault_suspend() {
     for host; do

@@ -6,6 +6,7 @@ import sys
 import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "lab/chaos"))
+from advice import advised
 from checker import violations
 from schedule import can_overlap, schedule
 
@@ -24,6 +25,17 @@ def losses(timeline, xids, unknown=None):
     report = dict(timeline=timeline, transactions=[{"xid": xid} for xid in xids], unknown_because=unknown)
     return dict(event="losses", timelines=[report])
 
+
+def operation(name, exit_code, before, after, target="pg2", found=None, start=300):
+    """The members are given as name: (started, timeline)."""
+    before, after = ({key: dict(started=s, timeline=t) for key, (s, t) in each.items()} for each in (before, after))
+    fields = dict(name=name, command=name, target=target, start=start, end=start + 5, exit=exit_code, found=found)
+    return dict(fields, event="operation", before=before, after=after)
+
+
+FIRST = {"pg1": (1, 1), "pg2": (1, None)}
+SECOND = {"pg1": (2, None), "pg2": (1, 2)}
+THIRD = {"pg1": (2, 3), "pg2": (2, None)}
 
 # The leader's disk hangs from 20 to 100. It fences itself, and row 19 is lost.
 HISTORY = [
@@ -65,6 +77,16 @@ SECOND_WRITER = [row(at, writer, n=1) for at in (119, 124) for writer in ("pg1",
         ("finds_the_leader", [status(130)]),
         ("status_gives_a_reason", [status(60, alerts=[])]),
         ("restores_all_rows", [dict(event="surviving", rows=[500])]),
+        ("operations_keep_their_promises", [operation("switchover", 0, FIRST, SECOND)]),
+        (None, [operation("switchover", 0, SECOND, THIRD, "pg1")]),
+        ("operations_keep_their_promises", [operation("restart", 0, SECOND, SECOND)]),
+        ("operations_keep_their_promises", [operation("backup", 0, SECOND, SECOND, "", found=False)]),
+        ("refusals_change_nothing", [operation("deploy", 4, SECOND, SECOND, "", found=True)]),
+        ("refusals_change_nothing", [operation("switchover", 4, FIRST, SECOND)]),
+        (None, [operation("switchover", 4, FIRST, SECOND, start=50)]),
+        ("advice_does_no_harm", [operation("advice", 1, SECOND, {"pg2": (1, 2)}, "")]),
+        ("advice_does_no_harm", [operation("advice", 0, FIRST, SECOND, "")]),
+        (None, [operation("advice", 0, FIRST, SECOND, "", start=50)]),
     ],
 )
 def test_a_planted_defect_breaks_its_rule(rule, events):
@@ -78,3 +100,9 @@ def test_a_seed_gives_one_schedule_with_the_requested_faults():
         assert lines == schedule("default", seed, 15)
         assert sum(1 if len(step) == 3 else 2 for step in steps) == 15
         assert all(2 <= int(step[2]) <= 120 and (len(step) == 3 or can_overlap(step, step[4:])) for step in steps)
+
+
+def test_the_advice_is_the_first_command_that_changes_something():
+    text = "Read howdahctl logs PROJECT pg2. Then run howdahctl restart PROJECT --role any --pending, and wait."
+    assert advised({"alerts": [{"next": text}, {"next": "Run howdahctl deploy."}]}) == "restart --role any --pending"
+    assert advised({"alerts": [{"next": "Wait."}, {"next": "Run howdahctl deploy."}]}) == ""

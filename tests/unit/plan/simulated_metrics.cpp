@@ -26,7 +26,7 @@ bool simulateMetrics(HostFacts &host, const Command &command)
             host.units.remove(unit);
     } else if (shown.contains(QLatin1String("remove: /"))) {
         for (const QString &path : args.mid(1))
-            host.files.remove(path);
+            host.files.removeIf([&](const auto &file) { return (file.key() + u'/').startsWith(path + u'/'); });
     } else {
         return false;
     }

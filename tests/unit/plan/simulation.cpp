@@ -1,8 +1,8 @@
 #include "tests/unit/plan/simulation.h"
 
 #include "core/plan/context.h"
-#include "core/project/file/yaml_parser.h"
 #include "core/tools/host_script.h"
+#include "tests/unit/plan/simulated_config.h"
 #include "tests/unit/plan/simulated_firewall.h"
 #include "tests/unit/plan/simulated_metrics.h"
 #include "tests/unit/plan/simulated_pooler.h"
@@ -18,51 +18,6 @@ namespace howdah::test {
 namespace {
 
 const auto systemIdentifier = QStringLiteral("7711140114283767723");
-
-/// As PyYAML reads what the emitter leaves unquoted; good enough for numbers and switches.
-QJsonValue jsonOf(const YamlValue &value)
-{
-    if (value.kind == YamlValue::Kind::Map) {
-        QJsonObject object;
-        for (const YamlEntry &entry : value.entries)
-            object.insert(entry.key, jsonOf(entry.value));
-        return object;
-    }
-    if (value.kind == YamlValue::Kind::List) {
-        QJsonArray array;
-        for (const YamlValue &item : value.items)
-            array.append(jsonOf(item));
-        return array;
-    }
-    if (value.kind != YamlValue::Kind::Text)
-        return QJsonValue::Null;
-    bool isNumber = false;
-    const qint64 number = value.text.toLongLong(&isNumber);
-    if (isNumber)
-        return number;
-    if (value.text == QLatin1String("true") || value.text == QLatin1String("false"))
-        return value.text == QLatin1String("true");
-    return value.text;
-}
-
-QJsonObject yamlObject(const QByteArray &yaml)
-{
-    const Result<YamlValue> read = parseYaml(yaml, "simulated");
-    EXPECT_TRUE(read) << (read ? "" : describe(read.error()).toStdString()) << yaml.toStdString();
-    return read ? jsonOf(*read).toObject() : QJsonObject();
-}
-
-/// What Patroni does with a PATCH.
-QJsonObject merged(QJsonObject base, const QJsonObject &patch)
-{
-    for (auto it = patch.begin(); it != patch.end(); ++it) {
-        if (it->isNull())
-            base.remove(it.key());
-        else
-            base.insert(it.key(), it->isObject() ? QJsonValue(merged(base[it.key()].toObject(), it->toObject())) : *it);
-    }
-    return base;
-}
 
 bool isInSession(const Command &command)
 {
@@ -127,7 +82,11 @@ Simulation::Simulation(Project wanted, ClusterFacts found)
 
 void Simulation::run(const std::function<bool(const Step &)> &chosen)
 {
-    const Plan whole = plan();
+    run(plan(), chosen);
+}
+
+void Simulation::run(const Plan &whole, const std::function<bool(const Step &)> &chosen)
+{
     for (const Error &error : whole.blocked)
         ADD_FAILURE() << describe(error).toStdString();
     for (const Step &step : whole.steps) {
@@ -240,6 +199,9 @@ void Simulation::runScript(const Step &step, const Command &command)
         EXPECT_TRUE(host.control.contains(args.first())) << "there are no links to read yet";
     } else if (shown.startsWith(QLatin1String("systemctl reload haproxy"))) {
         systemctl(host, shown.split(' ').mid(1));
+    } else if (args.contains(u"settings.drop_slots")) {
+        for (const QJsonValue slot : QJsonDocument::fromJson(command.input())["slots"].toArray())
+            setConfig({{"slots", QJsonObject{{slot.toString(), QJsonValue::Null}}}});
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
     } else if (!usesRepository(step, command, args) && !preparesHost(host, shown, args, command.input())

@@ -30,6 +30,9 @@ public:
     /// Runs the steps of one plan in their order, of those that `chosen` takes; the rest was never reached.
     void run(const std::function<bool(const Step &)> &chosen = [](const Step &) { return true; });
 
+    void run(
+        const Plan &whole, const std::function<bool(const Step &)> &chosen = [](const Step &) { return true; });
+
     /// Another member takes over; the one that led becomes its replica.
     void switchover(const QString &leader);
 

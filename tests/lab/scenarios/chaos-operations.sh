@@ -1,0 +1,60 @@
+# shellcheck shell=bash
+# shellcheck disable=SC2154 # shared with chaos
+# The operations that the scenario `chaos` runs during a fault, and the evidence by which its checker judges them.
+
+# As a JSON object. A member that does not answer is left out.
+member_states() {
+    local member
+    for member in "${members[@]}"; do
+        ask "$member" "select '\"$member\": ' || json_build_object('started', extract(epoch from pg_postmaster_start_time()), 'timeline',
+            case when not pg_is_in_recovery() then ('x' || left(pg_walfile_name(pg_current_wal_lsn()), 8))::bit(32)::int end)" &
+    done | paste -sd, | sed 's/.*/{&}/'
+}
+find_advice() { { ctl status -o json 2>/dev/null || true; } | python3 "$tools/advice.py" >"$results/advice" && grep -q . "$results/advice"; }
+
+# DELAY OPERATION, in a subshell. Leaves its fields in $results/operation, for record_operation.
+run_operation() {
+    local command target='' start before exit_code=0 end=$((SECONDS + $1 + 45))
+    trap - EXIT
+    sleep "$1"
+    case $2 in
+        switchover) target=$standby command=(switchover --candidate "$standby") ;;
+        restart-leader) target=$primary command=(restart "$primary") ;;
+        restart) target=$replica command=(restart "$replica") ;;
+        reinit) target=$replica command=(reinit "$replica") ;;
+        backup) command=(backup --type diff) ;;
+        update) command=(update) ;;
+        deploy) command=(deploy) && edit "p['postgres']['parameters']['log_temp_files'] = '$((EPOCHSECONDS % 1000000))'" ;;
+        advice)
+            until find_advice; do ((SECONDS < end)) && sleep 5 || return 0; done
+            read -ra command <"$results/advice"
+            ;;
+    esac
+    before=$(member_states) start=$EPOCHREALTIME
+    timeout 600 "$howdahctl" "${command[0]}" "$project" "${command[@]:1}" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes \
+        -o json >"$results/operation.json" 2>>"$results/operations.log" || exit_code=$?
+    cat "$results/operation.json" >>"$results/operations.log"
+    echo "\"name\": \"${2%-leader}\", \"command\": \"${command[*]}\", \"target\": \"$target\", \"start\": $start, \"end\": $EPOCHREALTIME," \
+        "\"exit\": $exit_code, \"before\": $before, \"after\": $(member_states)" >"$results/operation"
+    say "$2: howdahctl ${command[*]} exits with $exit_code $(json 'j["error"]["code"]' <"$results/operation.json" 2>/dev/null || true)"
+}
+
+# After the cluster has recovered: adds whether the backup or the setting exists, and completes a deployment.
+record_operation() {
+    local fields found=null
+    [[ -e $results/operation ]] || return 0
+    fields=$(<"$results/operation")
+    rm "$results/operation"
+    case $(json 'j["name"]' <<<"{$fields}") in
+        backup)
+            found=$(pgbackrest_on "$primary" --repo=1 info --output=json |
+                json "json.dumps(any(b['timestamp']['start'] >= int($(json 'j["start"]' <<<"{$fields}")) for b in j[0]['backup']))")
+            ;;
+        deploy)
+            found=$(ask "$primary" "select to_json(setting = '$(json 'j["postgres"]["parameters"]["log_temp_files"]' <"$project")')
+                from pg_settings where name = 'log_temp_files'")
+            deploy after-fault
+            ;;
+    esac
+    record operation "$fields, \"found\": $found"
+}
