@@ -61,6 +61,23 @@ int stalledRepository(const ClusterStatus &status)
     return first.archivedTo < second.archivedTo ? 1 : 2;
 }
 
+void nameStalledRepository(const Project &project, int stalled, const SeparateArchiving &separate, Alert &alert)
+{
+    alert.cause = AlertText::tr("repository %1 (%2) is not receiving WAL; pg_wal grows until both repositories "
+                                "have every WAL file")
+                      .arg(QString::number(stalled), locationText(repositoryOf(project, stalled)));
+    if (!separate.error.isEmpty())
+        alert.cause += QStringLiteral(" (%1)").arg(separate.error);
+    if (separate.completeUntil > 0)
+        alert.what += u' '
+                      + AlertText::tr("Repository %1 has the WAL up to %2.")
+                            .arg(3 - stalled)
+                            .arg(momentText(QDateTime::fromSecsSinceEpoch(separate.completeUntil)));
+    alert.next += QLatin1Char(' ')
+                  + AlertText::tr("If the outage will outlast the free space, remove that repository from the "
+                                  "project and deploy.");
+}
+
 void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
 {
     const LivePostgres &live = *facts.live;
@@ -96,21 +113,8 @@ void addArchiving(const AlertSight &sight, const QString &host, const HostFacts 
                          : AlertText::tr("WAL is being generated faster than it can be archived"),
                 wayToArchive(sight.input.project, host, facts));
     if (const int stalled = separate.down != 0 ? separate.down : stalledRepository(sight.input.status);
-        stalled != 0 && stands) {
-        alert.cause = AlertText::tr("repository %1 (%2) is not receiving WAL; pg_wal grows until both repositories "
-                                    "have every WAL file")
-                          .arg(QString::number(stalled), locationText(repositoryOf(sight.input.project, stalled)));
-        if (!separate.error.isEmpty())
-            alert.cause += QStringLiteral(" (%1)").arg(separate.error);
-        if (separate.completeUntil > 0)
-            alert.what += u' '
-                          + AlertText::tr("Repository %1 has the WAL up to %2.")
-                                .arg(3 - stalled)
-                                .arg(momentText(QDateTime::fromSecsSinceEpoch(separate.completeUntil)));
-        alert.next += QLatin1Char(' ')
-                      + AlertText::tr("If the outage will outlast the free space, remove that repository from the "
-                                      "project and deploy.");
-    }
+        stalled != 0 && stands)
+        nameStalledRepository(sight.input.project, stalled, separate, alert);
     alert.since = QDateTime::fromSecsSinceEpoch(!fails                ? live.waitingSince
                                                 : live.archivedAt > 0 ? live.archivedAt
                                                                       : live.failedAt,

@@ -30,8 +30,9 @@ run_operation() {
             read -ra command <"$results/advice"
             ;;
     esac
+    [[ $("$howdahctl" "${command[0]}" --help) != *--yes* ]] || command+=(--yes)
     before=$(member_states) start=$EPOCHREALTIME
-    timeout 600 "$howdahctl" "${command[0]}" "$project" "${command[@]:1}" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input --yes \
+    timeout 600 "$howdahctl" "${command[0]}" "$project" "${command[@]:1}" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input \
         -o json >"$results/operation.json" 2>>"$results/operations.log" || exit_code=$?
     cat "$results/operation.json" >>"$results/operations.log"
     echo "\"name\": \"${2%-leader}\", \"command\": \"${command[*]}\", \"target\": \"$target\", \"start\": $start, \"end\": $EPOCHREALTIME," \

@@ -80,10 +80,12 @@ do_pc-reinit() { patronictl_on "$primary" reinit "$cluster" "$replica" --force; 
 do_pc-edit-config() { patronictl_on "$primary" edit-config --force -q -p "log_min_duration_statement=$((EPOCHSECONDS % 1000 + 5000))"; }
 do_reload-haproxy() { for host in "${balancers[@]}"; do as_root "$host" systemctl reload haproxy; done; }
 do_reload-patroni() { for host in "${members[@]}"; do as_root "$host" systemctl reload "patroni_$cluster"; done; }
+# After this, archive_timeout adds no lag for a minute.
+do_switch-wal() { sql 'select pg_switch_wal()' && await 60 "the archive has caught up" is_archive_idle; }
 do_switchover() { ctl switchover --yes --confirm "$cluster"; }
 do_restart() { ctl restart "$primary" --yes; }
 do_reinit() { ctl reinit "$replica" --yes; }
-do_backup() { ctl backup --type diff --yes; }
+do_backup() { ctl backup --type diff; }
 do_deploy() { [[ -n $plain ]] || ctl deploy --yes; }
 
 # Defects that the checker must find.

@@ -22,6 +22,7 @@ def main(howdah, work, project, secrets, known_hosts, name):
         person.picture(program.work / "create.png")
         person.press("Create")
         person.await_text("is archived", 120)
+        person.press("Backups")
         person.press("Point-in-time recovery…")
         person.choose("Time", "Restore point")
         person.write("Restore point", name)

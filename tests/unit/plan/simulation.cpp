@@ -45,6 +45,14 @@ bool preparesHost(HostFacts &host, const QString &shown, const QStringList &args
     } else if (std::ranges::any_of(args, [](const QString &word) { return word.startsWith(u"settings."); })) {
         const bool isNew = input.contains("\"is_new\":true");
         EXPECT_TRUE(isNew || !host.control.isEmpty()) << "these programs need a member with data";
+    } else if (shown.startsWith(QLatin1String("dnf config-manager"))) {
+        EXPECT_FALSE(host.installed.contains("postgis3_17"));
+    } else if (shown.contains(QLatin1String("chcon "))) {
+        EXPECT_NE(host.mountAt(args.first()), nullptr) << "the label would land below the mount";
+    } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("stop watching"))) {
+        EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
+    } else if (shown.contains(QLatin1String("RequiresMountsFor"))) {
+        EXPECT_TRUE(host.control.contains(args.first())) << "there are no links to read yet";
     } else if (shown.contains(QLatin1String("/proc/net/tcp"))) {
         EXPECT_TRUE(host.isListening(args.first().toInt()));
     } else {
@@ -113,6 +121,10 @@ void Simulation::carryOut(const Step &step, const Command &command)
     const QStringList argv = command.argv();
     if (simulateUsers(facts, command) || step.id.endsWith(u"/versions"))
         return;
+    if (argv.contains(u"settings.drop_slots")) {
+        for (const QJsonValue slot : QJsonDocument::fromJson(command.input())["slots"].toArray())
+            setConfig({{"slots", QJsonObject{{slot.toString(), QJsonValue::Null}}}});
+    }
     if ((argv.first() == QLatin1String("sh") || argv.first() == QLatin1String("bash")) && !isInSession(command))
         runScript(step, command);
     else
@@ -173,35 +185,24 @@ void Simulation::runScript(const Step &step, const Command &command)
     } else if (shown.startsWith(QLatin1String("ln -s /opt/vendor/"))) {
         for (const QString &program : args.mid(1))
             host.files["/usr/bin/" + program].kind = FileKind::Link;
-    } else if (shown.startsWith(QLatin1String("dnf config-manager"))) {
-        EXPECT_FALSE(host.installed.contains("postgis3_17"));
     } else if (command.mode() == CommandMode::Reboot) {
         host.rebootRequired = false;
     } else if (shown.contains(QLatin1String("mkfs."))) {
         format(host, args);
     } else if (shown.contains(QLatin1String("\nmount /"))) {
         mount(host, args);
-    } else if (shown.contains(QLatin1String("chcon "))) {
-        EXPECT_NE(host.mountAt(args.first()), nullptr) << "the label would land below the mount";
     } else if (shown.contains(QLatin1String("etcdctl endpoint health"))) {
         etcdServes(host);
     } else if (shown.startsWith(QLatin1String("etcdctl member ")) || shown.startsWith(QLatin1String("start etcd once"))
                || shown.contains(QLatin1String("/member "))) {
         changeVoters(step, shown, args);
-    } else if (shown.contains(QLatin1String("howdah-kept")) || shown.startsWith(QLatin1String("stop watching"))) {
-        EXPECT_FALSE(host.control.isEmpty()) << "without data, nothing names a library";
     } else if (shown.startsWith(QLatin1String("pg_ctlcluster"))) {
         host.packagedClusters.front().runs = false;
         host.listeners.clear();
     } else if (shown.startsWith(QLatin1String("firewall-cmd --reload"))) {
         reloadFirewalld(host, args.first());
-    } else if (shown.contains(QLatin1String("RequiresMountsFor"))) {
-        EXPECT_TRUE(host.control.contains(args.first())) << "there are no links to read yet";
     } else if (shown.startsWith(QLatin1String("systemctl reload haproxy"))) {
         systemctl(host, shown.split(' ').mid(1));
-    } else if (args.contains(u"settings.drop_slots")) {
-        for (const QJsonValue slot : QJsonDocument::fromJson(command.input())["slots"].toArray())
-            setConfig({{"slots", QJsonObject{{slot.toString(), QJsonValue::Null}}}});
     } else if (shown.contains(restApi)) {
         memberRuns(*project.findHost(step.host));
     } else if (!usesRepository(step, command, args) && !preparesHost(host, shown, args, command.input())

@@ -58,7 +58,7 @@ void keepFormerBackups(const PlanContext &context, const Host &host, const Repos
                       + QStringLiteral("/cipher.conf"))}));
     if (&host != context.leader)
         return;
-    RepositorySettings moved = former;
+    ConfiguredRepository moved = former;
     moved.path = wanted.path;
     const QString arguments = QStringLiteral("PROJECT --repo %1 --repo-path ").arg(wanted.number) + former.path;
     const Advice keep =
