@@ -157,6 +157,8 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
         kept.push_back(std::move(copy));
     }
     Plan plan{inReadingOrder(std::move(kept)), blocked_, trials_};
+    if (!plan.steps.empty())
+        std::ranges::copy(warnings_, std::back_inserter(plan.steps.front().changes.front().notes));
     for (const Error &error : postponed_) {
         if (plan.steps.empty())
             plan.blocked.push_back(error);

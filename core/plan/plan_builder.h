@@ -47,6 +47,8 @@ public:
     void refuse(Error error) { blocked_.push_back(std::move(error)); }
     /// For what was left out because a fact is unread. Other steps may repair the cause, so this is a refusal only if there are none.
     void postpone(Error error) { postponed_.push_back(std::move(error)); }
+    /// Shown with the first step; dropped if there is none.
+    void warn(Note note) { warnings_.push_back(std::move(note)); }
     void addTrial(Trial trial) { trials_.push_back(std::move(trial)); }
     /// Whether one of these steps was added, with a change.
     [[nodiscard]] bool changesAny(const QStringList &stepIds) const;
@@ -59,6 +61,7 @@ private:
     std::vector<Step> steps_;
     std::vector<Trial> trials_;
     std::vector<Error> postponed_;
+    std::vector<Note> warnings_;
     std::vector<Error> blocked_;
 };
 

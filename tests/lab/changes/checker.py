@@ -22,8 +22,9 @@ MEMBERS = 3
 GAP_SECONDS = 8  # a writer begins a new connection after 4 s at the latest
 REFUSED = (2, 4)
 # What a cluster with a history may have in addition to a new one. The manual's page changes.md lists the same.
-LEFTOVERS = r"cluster (role|database|tablespace) |\S+ file (/usr/local/|.*/access\.json)"
+LEFTOVERS = r"cluster (role|database|tablespace|dynamic \.failsafe_mode)\b|\S+ file (/usr/local/|.*/access\.json)"
 KEPT = r".* (output_plugin_libraries|\S*\.(output_plugin_libraries|synchronous_node_count))$"
+OF_INITDB = r"\S+ (setting|configured) (lc_\w+|DateStyle|datestyle)$"
 # Keys and certificates are random, and a package manager writes some files.
 INCOMPARABLE = r"\S+ file (.*\.(pem|key|crl)|/etc/(ld\.so\.cache|machine-id|fstab|g?shadow-?|passwd-?|group-?))$"
 SETTINGS = r"\S+ (setting|configured|rule|dynamic|slot) "
@@ -139,7 +140,7 @@ def equals_a_new_cluster(history):
 
         def is_compared(name):
             is_left_over = name not in known["new"] and re.match(LEFTOVERS, name)
-            return not (is_left_over or re.match(INCOMPARABLE, name) or re.match(KEPT, name))
+            return not (is_left_over or any(re.match(pattern, name) for pattern in (INCOMPARABLE, KEPT, OF_INITDB)))
 
         yield from differences(known["final"], known["new"], is_compared)
 

@@ -17,6 +17,7 @@ ROLE_SETTINGS = """primary_conninfo primary_slot_name synchronous_standby_names 
     transaction_read_only restore_command recovery_target_timeline recovery_min_apply_delay archive_cleanup_command
     recovery_end_command hot_standby_feedback recovery_target recovery_target_lsn recovery_target_name recovery_target_time
     recovery_target_xid""".split()
+CERTIFICATE_DIGEST = r"(?<=certificates changes: )\w+|@[0-9a-f]{8}(?==)"  # a new cluster has new certificates
 ON_MEMBER = {
     "setting": "SELECT name, setting FROM pg_settings WHERE context <> 'internal'",
     "configured": "SELECT name, setting FROM pg_file_settings ORDER BY seqno",
@@ -95,7 +96,7 @@ def files():
             for path in (os.path.join(directory, name) for name in names if not name.endswith(".pyc")):
                 if not os.path.islink(path) and os.stat(path).st_mtime >= SINCE:
                     with open(path, encoding="utf-8", errors="replace") as file:
-                        text = file.read()
+                        text = re.sub(CERTIFICATE_DIGEST, "", file.read())
                     is_code = path.endswith(".py") or len(text) > 30000
                     lines = [hashlib.sha256(text.encode()).hexdigest()] if is_code else text.splitlines()
                     state["file " + path] = "\n".join(map(hidden, lines))

@@ -14,7 +14,7 @@ find_advice() { { ctl status -o json 2>/dev/null || true; } | python3 "$tools/ad
 
 # DELAY OPERATION, in a subshell. Leaves its fields in $results/operation, for record_operation.
 run_operation() {
-    local command target='' start before exit_code=0 end=$((SECONDS + $1 + 45))
+    local command format=() target='' start before exit_code=0 end=$((SECONDS + $1 + 45))
     trap - EXIT
     sleep "$1"
     case $2 in
@@ -31,9 +31,10 @@ run_operation() {
             ;;
     esac
     [[ $("$howdahctl" "${command[0]}" --help) != *--yes* ]] || command+=(--yes)
+    [[ $("$howdahctl" "${command[0]}" --help) != *" -o,"* ]] || format=(-o json)
     before=$(member_states) start=$EPOCHREALTIME
     timeout 600 "$howdahctl" "${command[0]}" "$project" "${command[@]:1}" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input \
-        -o json >"$results/operation.json" 2>>"$results/operations.log" || exit_code=$?
+        "${format[@]}" >"$results/operation.json" 2>>"$results/operations.log" || exit_code=$?
     cat "$results/operation.json" >>"$results/operations.log"
     echo "\"name\": \"${2%-leader}\", \"command\": \"${command[*]}\", \"target\": \"$target\", \"start\": $start, \"end\": $EPOCHREALTIME," \
         "\"exit\": $exit_code, \"before\": $before, \"after\": $(member_states)" >"$results/operation"

@@ -204,6 +204,10 @@ def test_settings_that_stop_ordinary_transactions_need_confirmation(cluster):
         assert cluster.trial(set={name: value}) == [("harmful", name)]
 
 
+def test_a_setting_that_only_a_reload_rejects_needs_confirmation(cluster):
+    assert cluster.trial(set={"transaction_isolation": "serializable"}) == [("harmful", "transaction_isolation")]
+
+
 def test_limits_are_compared_with_the_data(cluster):
     cluster.configure({"max_prepared_transactions": "5"})
     assert cluster.works_after_restart()

@@ -9,6 +9,7 @@
 #include "core/project/file/yaml_parser.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
+#include "core/record/cluster_record.h"
 #include "core/secrets/stored_password.h"
 
 #include <algorithm>
@@ -153,6 +154,20 @@ void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
     }
 }
 
+void warnOfInitdbOptions(const PlanContext &context, PlanBuilder &plan)
+{
+    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    if (!record || !context.initialized)
+        return;
+    const PostgresSettings &deployed = record->project.postgres;
+    const PostgresSettings &wanted = context.project.postgres;
+    if (deployed.locale != wanted.locale || deployed.dataChecksums != wanted.dataChecksums)
+        plan.warn({PlanText::tr("leaves the locale and the data checksums as they are, because only a new cluster "
+                                "takes them from the project"),
+                   advise(PlanText::tr("to change them, deploy a new cluster and move the databases with %1"),
+                          {taskCommand(TaskId::Migrate)})});
+}
+
 /// Where a member's Patroni finds etcd: "10.1.0.11:2379".
 QStringList etcdOf(const PlanContext &context, const Host &member)
 {
@@ -279,6 +294,7 @@ void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
     refuseForeignSecrets(context, plan);
     refuseForgottenMembers(context, plan);
     refuseOtherPort(context, plan);
+    warnOfInitdbOptions(context, plan);
     refuseAnotherEtcd(context, plan);
     refuseOtherEtcdPort(context, plan);
     for (const Repository &repository : repositories) {

@@ -53,6 +53,8 @@ SUMMARY = re.compile(r"contains errors|could not load (pg_hba|\S+\.conf)|no sock
 TRANSACTION = (
     "\\! sleep 0.03\nBEGIN;\nINSERT INTO public.trial SELECT 1 FROM pg_sleep(0.03);\n\\! sleep 0.03\nCOMMIT;\n"
 )
+NOT_APPLIED = """SELECT min(name) FROM pg_file_settings JOIN pg_settings USING (name)
+    WHERE error IS NOT NULL AND context = 'user' AND source = 'override'"""
 
 
 class CannotRun(Exception):
@@ -132,7 +134,7 @@ class Scratch:
         own = [setting_line(name, value) for (source, name), value in config.items() if source == SYSTEM]
         own += [value for (source, _), value in config.items() if source == LINE]
         # Patroni's file has a header of two lines, so errors have the same line numbers.
-        rules = "local all howdah_trial trust\n\n%s\n" % config.get(RULES, "")
+        rules = "local all howdah_trial,postgres trust\n\n%s\n" % config.get(RULES, "")
         files = {"postgresql.conf": "\n".join(lines), "postgresql.auto.conf": "\n".join(own), "pg_hba.conf": rules}
         for name, text in files.items():
             with open(os.path.join(self.data, name), "w", encoding="utf-8", errors="surrogateescape") as file:
@@ -262,7 +264,7 @@ class Scratch:
             )
         try:
             if self.becomes_ready(server):
-                return self.judge_client()
+                return self.judge_client() or self.judge_reload()
         finally:
             self.stop(server)
         files = [log] + glob.glob(glob.escape(self.data) + "/log/*")
@@ -286,10 +288,18 @@ class Scratch:
             server.send_signal(signal.SIGQUIT)
         server.wait()
 
+    def psql(self, role: str, script: str) -> "subprocess.CompletedProcess[str]":
+        argv = [self.program("psql"), "-XAtqw", "-v", "ON_ERROR_STOP=1", "-h", self.directory, "-p", "5432"]
+        return call(argv + ["-U", role, "postgres"], script, PGCONNECT_TIMEOUT="10")
+
+    def judge_reload(self) -> Optional[Failure]:
+        """A start ignores some values that a running server rejects, such as those of a single transaction."""
+        name = self.psql("postgres", NOT_APPLIED).stdout.strip()
+        return Failure("%s cannot be set in the configuration of a running server" % name, False) if name else None
+
     def judge_client(self) -> Optional[Failure]:
         """The session has the default settings, as an application's has."""
-        argv = [self.program("psql"), "-XAtqw", "-v", "ON_ERROR_STOP=1", "-h", self.directory, "-p", "5432"]
-        result = call(argv + ["-U", "howdah_trial", "postgres"], "\\echo in\n" + TRANSACTION, PGCONNECT_TIMEOUT="10")
+        result = self.psql("howdah_trial", "\\echo in\n" + TRANSACTION)
         if result.returncode == 0:
             return None
         reason = re.search(r"(?:FATAL|ERROR): +(.*)|failed: (.*)", result.stderr.replace("failed: FATAL", "FATAL"))
