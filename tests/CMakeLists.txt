@@ -78,6 +78,7 @@ if(HOWDAH_BUILD_DESKTOP)
     target_sources(ui_pages PRIVATE unit/ui/wizard_review/compared.cpp)
     set_source_files_properties(unit/ui/wizard_review/compared.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
     target_sources(ui_window PRIVATE unit/ui/monitor/live_sample.cpp)
+    target_sources(ui_pages PRIVATE unit/ui/monitor/live_sample.cpp)
 
     # Alone, so that the gallery, which has a main() of its own, can do without it.
     set_source_files_properties(support/ui/ui_test_main.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)

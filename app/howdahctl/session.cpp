@@ -184,9 +184,15 @@ Redactor Session::redactor() const
     return Redactor(knownSecrets().value_or(Secrets()));
 }
 
-Result<Survey> Session::look(const Transports &known) const
+Result<Survey> Session::look(const Transports &known, bool testsLinks) const
 {
-    return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true}, {}, stop()), false);
+    const auto request = [testsLinks](const Project &project, const Host &host) {
+        FactRequest all = watchRequest(project, host, Look::Repository);
+        all.links = testsLinks ? linksOf(project, host) : QStringList();
+        return all;
+    };
+    return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true, request}, {}, stop()),
+                   false);
 }
 
 void Session::connectWith(SshOptions options)

@@ -42,7 +42,7 @@ public:
     [[nodiscard]] Result<Survey> ask(bool mustAll, const Transports &known = {}, bool candidates = false) const;
 
     /// Asks every host what its services do now: less, and faster. Hosts that do not answer are among the failures.
-    [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
+    [[nodiscard]] Result<Survey> look(const Transports &known = {}, bool testsLinks = false) const;
     /// As look(), with the health checks.
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
     void connectWith(SshOptions options);

@@ -83,6 +83,7 @@ std::vector<TaskRow> TaskText::rows()
         {.name = "history", .id = TaskId::History, .title = QT_TR_NOOP("Events"),
          .command = "history", .group = monitor,
          .examples = "history prod.howdah\n"
+                     "history prod.howdah --incidents\n"
                      "history prod.howdah --revisions -o json"},
         {.name = "report", .command = "report", .group = monitor, .examples = "report prod.howdah --days 30"},
         {.name = "monitoring", .command = "monitoring", .group = monitor,
@@ -118,7 +119,8 @@ std::vector<TaskRow> TaskText::rows()
          .command = "backup", .group = backups, .examples = "backup prod.howdah --type diff --repo 2"},
         {.name = "restore-point", .runTitle = QT_TR_NOOP("Restore point"),
          .command = "restore-point", .group = backups, .examples = "restore-point prod.howdah before_release_42"},
-        {.name = "verify", .runTitle = QT_TR_NOOP("Restore test"),
+        {.name = "verify", .id = TaskId::Verify, .title = QT_TR_NOOP("Test restore"),
+         .runTitle = QT_TR_NOOP("Restore test"),
          .command = "verify", .group = backups,
          .examples = "verify prod.howdah\n"
                      "verify prod.howdah --repo 2 --on pg3"},
@@ -317,6 +319,17 @@ Advice taskCommand(TaskId id, QAnyStringView arguments, const QString &subject)
     Advice command = line;
     command.tasks.push_back({id, subject, line});
     return command;
+}
+
+Advice withCommand(const QString &sentence, const Advice &command)
+{
+    return joinAdvice({sentence, advise(TaskText::tr("Run %1."), {command})});
+}
+
+QString withoutCommand(const Advice &advice)
+{
+    const QString suffix = advice.tasks.empty() ? QString() : u' ' + withCommand({}, advice.tasks.back().command);
+    return advice.endsWith(suffix) ? advice.chopped(suffix.size()) : advice.left(advice.size());
 }
 
 Advice joinAdvice(const std::vector<Advice> &parts, QChar separator)

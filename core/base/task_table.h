@@ -58,6 +58,7 @@ enum class TaskId : int {
     Update,
     Upgrade,
     Users,
+    Verify,
     ShowSetting ///< its subject is a key of the project file; keep it last
 };
 #pragma GCC diagnostic pop
@@ -101,6 +102,11 @@ struct TaskRow {
 /// The command line of a task, as a part for advise(). `arguments` follow the row's command, and %1 in them is `subject`:
 /// `taskCommand(TaskId::Reinit, "PROJECT %1", "pg2")` is "howdahctl reinit PROJECT pg2".
 [[nodiscard]] Advice taskCommand(TaskId id, QAnyStringView arguments = {}, const QString &subject = {});
+
+/// One sentence and its action: "Stop the member now. Run howdahctl stop PROJECT pg2 patroni."
+[[nodiscard]] Advice withCommand(const QString &sentence, const Advice &command);
+/// The sentence of withCommand(), for a place that shows the action by itself. Other advice is returned whole.
+[[nodiscard]] QString withoutCommand(const Advice &advice);
 
 /// The arguments of taskCommand(), for constant tables.
 struct TaskCall {

@@ -126,6 +126,7 @@ QByteArray factScript(const FactRequest &request)
     for (auto it = request.poolers.begin(); it != request.poolers.end(); ++it)
         poolers << QStringLiteral("%1:%2").arg(it.key()).arg(it.value());
     head += list(QStringLiteral("poolers"), poolers);
+    head += list(QStringLiteral("links"), request.links);
     head += pathList(QStringLiteral("files"), request.files);
     head += pathList(QStringLiteral("directories"), onlyMetadata);
     head += pathList(QStringLiteral("data_directories"), request.dataDirectories);

@@ -263,7 +263,9 @@ struct HostFacts {
     std::vector<DataPart> dataParts{}; ///< with FactRequest::sizes
     /// Path → bytes, of the data directories and parts that a restore has left unfinished. The size is 0 without FactRequest::sizes.
     QMap<QString, qint64> partialCopies{};
-    OperationFacts operations{}; ///< with FactRequest::lockDirectory and stateDirectory
+    OperationFacts operations{};   ///< with FactRequest::lockDirectory and stateDirectory
+    std::vector<LinkFact> links{}; ///< with FactRequest::links
+    bool isProxySilent = false;    ///< HAProxy has a statistics socket, and does not answer on it
 
     [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
     {
@@ -341,6 +343,7 @@ struct FactRequest {
     std::optional<QStringList> databases{};
     QString lockDirectory{};  ///< also the runs that hold a lock in it; "" = do not ask
     QString stateDirectory{}; ///< also the unfinished deployment and upgrade that it records; "" = do not ask
+    QStringList links{};      ///< "HOST SERVICE PORT ADDRESS" of each service of another host to connect to
     bool operator==(const FactRequest &) const = default;
 };
 

@@ -438,6 +438,7 @@ stable_facts() {
 }
 
 the_rest() {
+    with_links links
     with_poolers poolers
     services
     migration

@@ -11,6 +11,7 @@
 #include "core/facts/host/package_parser.h"
 #include "core/facts/host/unit_parser.h"
 #include "core/facts/live/health_parser.h"
+#include "core/facts/live/link_parser.h"
 #include "core/facts/live/live_parser.h"
 #include "core/facts/live/pooler_parser.h"
 #include "core/facts/live/service_parser.h"
@@ -173,6 +174,8 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.member = parseMemberFacts(sections.body("member"));
     facts.loginFault = parseLoginFault(sections.body("postgres-live"));
     facts.proxies = parseProxies(sections.body("proxies"));
+    facts.isProxySilent = noAnswerIn(sections.body("proxies")).has_value();
+    facts.links = parseLinks(sections.body("links-to-hosts"));
     facts.poolers = parsePoolers(sections.body("poolers"));
     for (const QByteArray &server : lines(sections.body("closed-servers")))
         facts.closedServers << text(server);

@@ -570,6 +570,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Deployment not finished</source>
         <translation>Bereitstellung nicht abgeschlossen</translation>
     </message>
+    <message>
+        <source>Leader unknown</source>
+        <translation>Leader unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>SecretsText</name>
@@ -1433,16 +1437,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Der Cluster hat keinen Leader; Clients können nicht schreiben.</translation>
     </message>
     <message>
-        <source>Bring the etcd members back online. Patroni then elects a leader automatically.</source>
-        <translation>Nehmen Sie die etcd-Mitglieder wieder in Betrieb. Patroni wählt dann automatisch einen Leader.</translation>
-    </message>
-    <message>
         <source>Resume automatic failover, or fail over manually.</source>
         <translation>Setzen Sie das automatische Failover fort oder führen Sie ein manuelles Failover durch.</translation>
-    </message>
-    <message>
-        <source>Wait up to ttl seconds for Patroni to elect a leader. If none is elected, check the members’ logs or fail over manually.</source>
-        <translation>Warten Sie bis zu ttl Sekunden, bis Patroni einen Leader wählt. Wird keiner gewählt, prüfen Sie die Logs der Mitglieder oder führen Sie ein manuelles Failover durch.</translation>
     </message>
     <message>
         <source>Automatic failover is paused.</source>
@@ -1463,10 +1459,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the leader</source>
         <translation>der Leader</translation>
-    </message>
-    <message>
-        <source>Patroni cannot reach etcd; the leader becomes read-only when ttl (%1 s) expires.</source>
-        <translation>Patroni kann etcd nicht erreichen; der Leader wird schreibgeschützt, wenn ttl (%1 s) abläuft.</translation>
     </message>
     <message>
         <source>the leader is demoted as soon as it cannot reach one of the other members</source>
@@ -1507,14 +1499,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Compact and defragment etcd.</source>
         <translation>Kompaktieren und defragmentieren Sie etcd.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 etcd members are healthy. One more failure loses quorum.</source>
-        <translation>%1 von %2 etcd-Mitgliedern sind intakt. Bei einem weiteren Ausfall geht das Quorum verloren.</translation>
-    </message>
-    <message>
-        <source>%1 of %2 etcd members are healthy.</source>
-        <translation>%1 von %2 etcd-Mitgliedern sind intakt.</translation>
     </message>
     <message>
         <source>etcd is unavailable on %1</source>
@@ -1589,16 +1573,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie die Logs von Patroni und PostgreSQL auf %1.</translation>
     </message>
     <message>
-        <source>Wait. If the state does not change, check the member’s logs.</source>
-        <translation>Warten Sie. Wenn sich der Zustand nicht ändert, prüfen Sie die Logs des Mitglieds.</translation>
-    </message>
-    <message>
         <source>%1 is %2 behind the leader.</source>
         <translation>%1 hat %2 Rückstand zum Leader.</translation>
-    </message>
-    <message>
-        <source>A replica that lags by more than %1 is not a failover candidate. Check its disks, network and long-running queries.</source>
-        <translation>Ein Replikat mit mehr als %1 Rückstand ist kein Failover-Kandidat. Prüfen Sie seine Festplatten, das Netzwerk und lang laufende Anfragen.</translation>
     </message>
     <message>
         <source>%1 has a pending restart.</source>
@@ -1637,10 +1613,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Backups: Es wurde noch kein Backup erstellt.</translation>
     </message>
     <message>
-        <source>Take a backup now. Archived WAL cannot be restored without a base backup.</source>
-        <translation>Erstellen Sie jetzt ein Backup. Archiviertes WAL kann ohne Basissicherung nicht wiederhergestellt werden.</translation>
-    </message>
-    <message>
         <source>Backups: the full backup scheduled for %1 was missed; the last backup finished at %2.</source>
         <translation>Backups: Das für %1 geplante vollständige Backup ist ausgeblieben; Ende des letzten Backups: %2.</translation>
     </message>
@@ -1673,20 +1645,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 WAL-Dateien warten auf die Archivierung</translation>
     </message>
     <message>
-        <source>Free space or enlarge the disk; PostgreSQL stops when it is full. Do not delete files in pg_wal.</source>
-        <translation>Geben Sie Speicherplatz frei oder vergrößern Sie die Festplatte; PostgreSQL stoppt, wenn sie voll ist. Löschen Sie keine Dateien in pg_wal.</translation>
-    </message>
-    <message>
         <source>the host reports that its clock is synchronized</source>
         <translation>der Host meldet, dass seine Uhr synchronisiert ist</translation>
     </message>
     <message>
         <source>the clock is not synchronized by a time service</source>
         <translation>die Uhr wird von keinem Zeitdienst synchronisiert</translation>
-    </message>
-    <message>
-        <source>Set up time synchronization. Clock skew can cause etcd leases and S3 requests to fail.</source>
-        <translation>Richten Sie die Zeitsynchronisierung ein. Durch eine Uhrzeitabweichung können etcd-Leases und S3-Anfragen fehlschlagen.</translation>
     </message>
     <message>
         <source>%1: certificate %2 expires in %3.</source>
@@ -1713,20 +1677,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Erzeugen Sie WAL auf %1, zum Beispiel mit SELECT txid_current().</translation>
     </message>
     <message>
-        <source>The replica has received the WAL and can be promoted, but its queries return stale data until replay catches up. Check it for long-running queries.</source>
-        <translation>Das Replikat hat das WAL empfangen und kann befördert werden, aber seine Anfragen liefern veraltete Daten, bis die Wiedergabe aufgeholt hat. Prüfen Sie es auf lang laufende Anfragen.</translation>
-    </message>
-    <message>
         <source>Backups: could not read the repository: %1.</source>
         <translation>Backups: Konnte das Repository nicht lesen: %1.</translation>
     </message>
     <message>
         <source>the available backups are unknown</source>
         <translation>die verfügbaren Backups sind unbekannt</translation>
-    </message>
-    <message>
-        <source>Run “Check hosts” to test the connection to the repository and the key.</source>
-        <translation>Führen Sie „Hosts prüfen“ aus, um die Verbindung zum Repository und den Schlüssel zu testen.</translation>
     </message>
     <message>
         <source>Backups: the newest backup, %1, contains pages with checksum errors.</source>
@@ -1737,10 +1693,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Daten auf der Festplatte des Leaders sind beschädigt, und ältere Backups laufen mit der Zeit ab</translation>
     </message>
     <message>
-        <source>Check the pgBackRest log for the affected files. Keep the last good backup.</source>
-        <translation>Suchen Sie im pgBackRest-Log nach den betroffenen Dateien. Bewahren Sie das letzte fehlerfreie Backup auf.</translation>
-    </message>
-    <message>
         <source>%1 has diverged: it is %2 ahead of the leader.</source>
         <translation>%1 ist divergiert und dem Leader um %2 voraus.</translation>
     </message>
@@ -1749,24 +1701,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das Mitglied hat eigenes WAL geschrieben und repliziert nicht; wenn der Leader jetzt ausfällt, wird es ohne die neuesten Commits befördert</translation>
     </message>
     <message>
-        <source>No other replica is following the leader, so this member may have the only copy of the latest commits. Compare the data before you reinitialize %1.</source>
-        <translation>Kein anderes Replikat folgt dem Leader, daher hat dieses Mitglied möglicherweise die einzige Kopie der neuesten Commits. Vergleichen Sie die Daten, bevor Sie %1 neu initialisieren.</translation>
-    </message>
-    <message>
         <source>the replica is not streaming: it is restoring WAL from the archive, cannot reach the leader, or has diverged</source>
         <translation>das Replikat streamt nicht: Es stellt WAL aus dem Archiv wieder her, erreicht den Leader nicht oder ist divergiert</translation>
     </message>
     <message>
-        <source>If the replica does not catch up, check the PostgreSQL log on %1. If the log reports unavailable WAL or an incorrect prev-link, reinitialize the replica.</source>
-        <translation>Wenn das Replikat nicht aufholt, prüfen Sie das PostgreSQL-Log auf %1. Wenn das Log nicht verfügbares WAL oder einen falschen prev-link meldet, initialisieren Sie das Replikat neu.</translation>
-    </message>
-    <message>
         <source>Split-brain: %1 is accepting writes, although %2 is the leader.</source>
         <translation>Split-Brain: %1 nimmt Schreibzugriffe an, obwohl %2 der Leader ist.</translation>
-    </message>
-    <message>
-        <source>Stop the member now: %1. Its data is not changed; save any rows that exist only there before you start it again.</source>
-        <translation>Stoppen Sie das Mitglied jetzt: %1. Seine Daten werden nicht geändert; sichern Sie alle Zeilen, die nur dort existieren, bevor Sie es wieder starten.</translation>
     </message>
     <message>
         <source>%1 is retaining WAL for a logical replication slot: %2.</source>
@@ -1789,24 +1729,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 ist auf der älteren Zeitleiste %2, hat aber eine höhere WAL-Position als %3 auf Zeitleiste %4, daher befördert Patroni keines der beiden Mitglieder</translation>
     </message>
     <message>
-        <source>Bring %1 back online; no running member has the latest commits. Only if that is impossible, fail over and lose those commits: %2.</source>
-        <translation>Nehmen Sie %1 wieder in Betrieb; kein laufendes Mitglied hat die neuesten Commits. Führen Sie nur dann, wenn das unmöglich ist, ein Failover durch, bei dem diese Commits verloren gehen: %2.</translation>
-    </message>
-    <message>
-        <source>A manual failover is required: %1. That member has the latest commits of all running members. Do not reinitialize any member until the failover completes.</source>
-        <translation>Ein manuelles Failover ist erforderlich: %1. Dieses Mitglied hat von allen laufenden Mitgliedern die neuesten Commits. Initialisieren Sie kein Mitglied neu, bevor das Failover abgeschlossen ist.</translation>
-    </message>
-    <message>
         <source>Settings on %1 differ from the cluster configuration: %2.</source>
         <translation>Einstellungen auf %1 weichen von der Clusterkonfiguration ab: %2.</translation>
     </message>
     <message>
         <source>Deploy to revert the change, or add the value to the project to apply it to all members.</source>
         <translation>Stellen Sie das Projekt bereit, um die Änderung zurückzunehmen, oder fügen Sie den Wert zum Projekt hinzu, um ihn auf alle Mitglieder anzuwenden.</translation>
-    </message>
-    <message>
-        <source>Correct the value in the project, where invalid values are marked, then deploy.</source>
-        <translation>Korrigieren Sie den Wert im Projekt, wo ungültige Werte markiert sind, und stellen Sie es dann bereit.</translation>
     </message>
     <message>
         <source>%1: PostgreSQL rejected line %2 of %3: %4.</source>
@@ -1835,10 +1763,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Patroni does not detect the failure because it reuses an existing connection</source>
         <translation>Patroni erkennt den Ausfall nicht, weil es eine bestehende Verbindung wiederverwendet</translation>
-    </message>
-    <message>
-        <source>Check the load, memory and disks on %1. If the problem persists, power off the host to trigger a failover.</source>
-        <translation>Prüfen Sie Last, Arbeitsspeicher und Festplatten auf %1. Wenn das Problem weiter besteht, schalten Sie den Host aus, um ein Failover auszulösen.</translation>
     </message>
     <message>
         <source>Check the load, memory and disks on %1, and the PostgreSQL log.</source>
@@ -1871,10 +1795,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the last %1 connections are reserved for superusers</source>
         <translation>die letzten %1 Verbindungen sind für Superuser reserviert</translation>
-    </message>
-    <message>
-        <source>Terminate idle sessions, or stop the application that is opening too many connections. Increasing max_connections requires a restart.</source>
-        <translation>Beenden Sie inaktive Sitzungen oder stoppen Sie die Anwendung, die zu viele Verbindungen öffnet. Das Erhöhen von max_connections erfordert einen Neustart.</translation>
     </message>
     <message>
         <source>replication slot %1 retains %2 of WAL that its consumer has not read</source>
@@ -1921,10 +1841,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>für diesen Load-Balancer ist kein Replikat verfügbar</translation>
     </message>
     <message>
-        <source>Bring a replica back online. Until then, read-only clients can use port %1.</source>
-        <translation>Nehmen Sie ein Replikat wieder in Betrieb. Bis dahin können lesende Clients Port %1 verwenden.</translation>
-    </message>
-    <message>
         <source>%1 is not accepting new connections: %2 of %3 connections are in use.</source>
         <translation>%1 nimmt keine neuen Verbindungen an: %2 von %3 Verbindungen sind belegt.</translation>
     </message>
@@ -1933,20 +1849,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>ein anderer Server verwendet den PostgreSQL-Port auf %1</translation>
     </message>
     <message>
-        <source>Deploy again. The plan identifies the conflicting server, and permanently disables it if it is Debian’s default cluster.</source>
-        <translation>Stellen Sie das Projekt erneut bereit. Der Plan nennt den Server, der den Konflikt verursacht, und deaktiviert ihn dauerhaft, wenn es der Standardcluster von Debian ist.</translation>
-    </message>
-    <message>
         <source>%1 cannot start: port %3 is in use by %2.</source>
         <translation>%1 kann nicht starten: Port %3 wird von %2 verwendet.</translation>
     </message>
     <message>
         <source>that server does not belong to this cluster</source>
         <translation>jener Server gehört nicht zu diesem Cluster</translation>
-    </message>
-    <message>
-        <source>Deploy again to stop the conflicting server and disable it at boot. Its data is kept.</source>
-        <translation>Stellen Sie das Projekt erneut bereit, um den anderen Server zu stoppen und seinen Start beim Booten zu deaktivieren. Seine Daten bleiben erhalten.</translation>
     </message>
     <message>
         <source>Stop the conflicting server and disable it at boot.</source>
@@ -1959,10 +1867,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Debian starts that server first, which prevents this cluster’s server from starting</source>
         <translation>Debian startet jenen Server zuerst, sodass der Server dieses Clusters nicht starten kann</translation>
-    </message>
-    <message>
-        <source>Deploy again to disable the conflicting server. Its data is kept.</source>
-        <translation>Stellen Sie das Projekt erneut bereit, um den anderen Server zu deaktivieren. Seine Daten bleiben erhalten.</translation>
     </message>
     <message>
         <source>the updated software takes effect only after a restart</source>
@@ -1985,10 +1889,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Korrigieren Sie die Datei vor dem nächsten Neustart.</translation>
     </message>
     <message>
-        <source>If possible, bring %1 back online first, in case it has newer commits.</source>
-        <translation>Nehmen Sie nach Möglichkeit zuerst %1 wieder in Betrieb, da dort neuere Commits vorliegen könnten.</translation>
-    </message>
-    <message>
         <source>%1 cannot connect to PostgreSQL on %2; client connections hang.</source>
         <translation>%1 kann sich nicht mit PostgreSQL auf %2 verbinden; Client-Verbindungen hängen.</translation>
     </message>
@@ -1997,20 +1897,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>der Load-Balancer erreicht Patroni (Port %1), aber nicht PostgreSQL (Port %2)</translation>
     </message>
     <message>
-        <source>Allow connections from %1 to port %2 on %3. A firewall on the network or on %3 is blocking them.</source>
-        <translation>Erlauben Sie Verbindungen von %1 zu Port %2 auf %3. Eine Firewall im Netzwerk oder auf %3 blockiert sie.</translation>
-    </message>
-    <message>
         <source>checksum verification failed; the disk, the memory or another program has altered the data</source>
         <translation>die Prüfung der Prüfsumme ist fehlgeschlagen; die Festplatte, der Arbeitsspeicher oder ein anderes Programm hat die Daten verändert</translation>
-    </message>
-    <message>
-        <source>Switch over to a member that does not have this alert, then reinitialize %1. Keep the last good backup.</source>
-        <translation>Führen Sie ein Switchover auf ein Mitglied ohne diesen Alarm durch und initialisieren Sie dann %1 neu. Bewahren Sie das letzte fehlerfreie Backup auf.</translation>
-    </message>
-    <message>
-        <source>Reinitialize %1. If the corruption recurs, its disk or memory is faulty.</source>
-        <translation>Initialisieren Sie %1 neu. Wenn die Beschädigung erneut auftritt, ist dort die Festplatte oder der Arbeitsspeicher defekt.</translation>
     </message>
     <message>
         <source>Transaction ID wraparound: database %1 stops accepting writes in %2 million transactions.</source>
@@ -2043,10 +1931,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL on this member keeps its current state and is no longer managed</source>
         <translation>PostgreSQL auf diesem Mitglied behält seinen aktuellen Zustand und wird nicht mehr verwaltet</translation>
-    </message>
-    <message>
-        <source>Restart Patroni: %1, then %2.</source>
-        <translation>Starten Sie Patroni neu: %1, dann %2.</translation>
     </message>
     <message>
         <source>%1: %2 is not enabled at boot.</source>
@@ -2097,16 +1981,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Führen Sie timedatectl auf beiden Rechnern aus, um festzustellen, welche Uhr falsch geht.</translation>
     </message>
     <message>
-        <source>Reinitialize the member now: %1.</source>
-        <translation>Initialisieren Sie das Mitglied jetzt neu: %1.</translation>
-    </message>
-    <message>
         <source>the current leader keeps its role only while it can reach every member</source>
         <translation>der aktuelle Leader behält seine Rolle nur, solange er jedes Mitglied erreicht</translation>
-    </message>
-    <message>
-        <source>the current leader becomes read-only when ttl expires</source>
-        <translation>der aktuelle Leader wird schreibgeschützt, wenn ttl abläuft</translation>
     </message>
     <message>
         <source>the etcd members on %1 are running but cannot reach each other</source>
@@ -2137,10 +2013,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>kein anderer Load-Balancer ist verfügbar; wenn dieser Host ausgefallen ist, können sich Clients, die ihn verwenden, nicht verbinden</translation>
     </message>
     <message>
-        <source>Run a rolling update: %1.</source>
-        <translation>Führen Sie ein rollierendes Update aus: %1.</translation>
-    </message>
-    <message>
         <source>%1 is still running binaries or libraries that an update has replaced: %2.</source>
         <translation>Auf %1 laufen noch Programmdateien oder Bibliotheken, die ein Update ersetzt hat: %2.</translation>
     </message>
@@ -2169,28 +2041,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>einige Hosts wurden noch nicht aktualisiert; diese Versionen sind kompatibel</translation>
     </message>
     <message>
-        <source>Update the remaining hosts: %1.</source>
-        <translation>Aktualisieren Sie die übrigen Hosts: %1.</translation>
-    </message>
-    <message>
-        <source>pgBackRest was disabled on %1 with “pgbackrest stop”. To enable it again, remove the stop file: %2</source>
-        <translation>pgBackRest wurde auf %1 mit „pgbackrest stop“ deaktiviert. Um es wieder zu aktivieren, entfernen Sie die Stop-Datei: %2</translation>
-    </message>
-    <message>
         <source>%1 is not receiving WAL, although it reports that it is streaming.</source>
         <translation>%1 empfängt kein WAL, obwohl es laufendes Streaming meldet.</translation>
     </message>
     <message>
         <source>no member has a replication connection from this replica; queries on it return stale data</source>
         <translation>kein Mitglied hat eine Replikationsverbindung von diesem Replikat; Anfragen darauf liefern veraltete Daten</translation>
-    </message>
-    <message>
-        <source>The replica should reconnect within a minute. If it does not, check the network and the PostgreSQL log on %1.</source>
-        <translation>Das Replikat sollte sich innerhalb einer Minute wieder verbinden. Prüfen Sie andernfalls das Netzwerk und das PostgreSQL-Log auf %1.</translation>
-    </message>
-    <message>
-        <source>Check the PostgreSQL log on %1 for the archive_command error. The command must work on every member.</source>
-        <translation>Suchen Sie im PostgreSQL-Log auf %1 nach dem Fehler von archive_command. Der Befehl muss auf jedem Mitglied funktionieren.</translation>
     </message>
     <message>
         <source>archive_command is blocked because the repository is not responding; changes after the last archived WAL file cannot be restored</source>
@@ -2205,10 +2061,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Archivierung und Backups schlagen fehl, solange dieses Mitglied der Leader ist, und es kann keine Wiederherstellung ausführen</translation>
     </message>
     <message>
-        <source>Deploy to restore the host&apos;s pgBackRest configuration. If the error persists, check the host&apos;s instance role and route to the bucket, or its repository mount.</source>
-        <translation>Stellen Sie das Projekt bereit, um die pgBackRest-Konfiguration des Hosts wiederherzustellen. Wenn der Fehler weiter besteht, prüfen Sie die Instanzrolle des Hosts und seine Route zum Bucket oder den Einhängepunkt des Repositorys.</translation>
-    </message>
-    <message>
         <source>PostgreSQL is down on %1, or has only just started</source>
         <translation>PostgreSQL auf %1 läuft nicht oder wurde gerade erst gestartet</translation>
     </message>
@@ -2217,20 +2069,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Beheben Sie zuerst die Alarme für %1.</translation>
     </message>
     <message>
-        <source>Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.</source>
-        <translation>Führen Sie noch kein Failover durch: %1 hat möglicherweise die neuesten Commits, und seine Datenfestplatte ist nicht eingehängt.</translation>
-    </message>
-    <message>
         <source>the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)</source>
         <translation>die Dateien des Servers in /dev/shm wurden entfernt, zum Beispiel von systemd-logind (RemoveIPC)</translation>
-    </message>
-    <message>
-        <source>Restart PostgreSQL: %1.</source>
-        <translation>Starten Sie PostgreSQL neu: %1.</translation>
-    </message>
-    <message>
-        <source>Fix the error. If logins still fail, restart PostgreSQL: %1.</source>
-        <translation>Beheben Sie den Fehler. Wenn Anmeldungen weiterhin fehlschlagen, starten Sie PostgreSQL neu: %1.</translation>
     </message>
     <message>
         <source>Extend the range in that database: %1.</source>
@@ -2305,10 +2145,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>das Replikat ist dem letzten Leader-Wechsel nicht gefolgt; wenn der alte Leader abgestürzt ist, wartet es möglicherweise auf den Rest eines unvollständigen WAL-Eintrags</translation>
     </message>
     <message>
-        <source>If the cluster is idle, run SELECT txid_current(), pg_switch_wal() on %1 several times. If %2 stays on the old timeline, reinitialize it.</source>
-        <translation>Wenn der Cluster im Leerlauf ist, führen Sie auf %1 mehrmals SELECT txid_current(), pg_switch_wal() aus. Wenn %2 auf der alten Zeitleiste bleibt, initialisieren Sie es neu.</translation>
-    </message>
-    <message>
         <source>PostgreSQL cannot start on %1: %2 is not mounted.</source>
         <translation>PostgreSQL kann auf %1 nicht starten: %2 ist nicht eingehängt.</translation>
     </message>
@@ -2323,14 +2159,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>PostgreSQL has failed on %1.</source>
         <translation>PostgreSQL auf %1 ist ausgefallen.</translation>
-    </message>
-    <message>
-        <source>Fix the error, then resume automatic failover: %1.</source>
-        <translation>Beheben Sie den Fehler und setzen Sie dann das automatische Failover fort: %1.</translation>
-    </message>
-    <message>
-        <source>Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run %1.</source>
-        <translation>Beheben Sie den Fehler; Patroni versucht weiterhin, PostgreSQL zu starten. Das vollständige Log erhalten Sie mit %1.</translation>
     </message>
     <message>
         <source>The leader %1 is not in the project.</source>
@@ -2351,10 +2179,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>HAProxy on %1 is not configured with this member and routes no writes to it</source>
         <translation>dieses Mitglied fehlt in der Konfiguration von HAProxy auf %1, das daher keine Schreibzugriffe dorthin leitet</translation>
-    </message>
-    <message>
-        <source>Take a full backup now: %1.</source>
-        <translation>Erstellen Sie jetzt ein vollständiges Backup: %1.</translation>
     </message>
     <message>
         <source>Backups: the newest backup, %1, is not in the history of the cluster&apos;s timeline %2.</source>
@@ -2385,18 +2209,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>ein anderer Server, etwa ein Wiederherstellungstest, wurde mit eingeschalteter Archivierung befördert; Wiederherstellungen und neu gestartete Replikate könnten seiner Zeitleiste folgen</translation>
     </message>
     <message>
-        <source>Stop that server. Then switch over (%1), which starts a later timeline.</source>
-        <translation>Stoppen Sie diesen Server. Führen Sie dann ein Switchover durch (%1), das eine spätere Zeitleiste beginnt.</translation>
-    </message>
-    <message>
-        <source>Stop that server. Then move the history files and directories of timeline %1 and later out of %2 in the repository, and remove those history files from pg_wal on each member.</source>
-        <translation>Stoppen Sie diesen Server. Verschieben Sie dann im Repository die History-Dateien und Verzeichnisse ab Zeitleiste %1 aus %2 heraus und entfernen Sie diese History-Dateien auf jedem Mitglied aus pg_wal.</translation>
-    </message>
-    <message>
-        <source>Afterwards, restart Patroni on any replica that is stuck in startup.</source>
-        <translation>Starten Sie danach Patroni auf jedem Replikat neu, das beim Start hängen bleibt.</translation>
-    </message>
-    <message>
         <source>Backups: the newest backup, %1, cannot be restored: %2 is missing (%3 missing in total).</source>
         <translation>Backups: Das neueste Backup, %1, kann nicht wiederhergestellt werden: %2 fehlt (insgesamt fehlend: %3).</translation>
     </message>
@@ -2419,10 +2231,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the slot no longer retains WAL, and PostgreSQL 18 and later refuse to stream from it</source>
         <translation>der Slot hält kein WAL mehr vor, und PostgreSQL ab Version 18 verweigert das Streaming von ihm</translation>
-    </message>
-    <message>
-        <source>Deploy the project to recreate the slot. If %1 still does not stream, reinitialize it.</source>
-        <translation>Stellen Sie das Projekt bereit, um den Slot neu anzulegen. Wenn %1 dann immer noch nicht streamt, initialisieren Sie es neu.</translation>
     </message>
     <message>
         <source>%1: replication slot %2 is invalidated.</source>
@@ -2449,14 +2257,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>WAL sammelt sich an, bis die Festplatte voll ist</translation>
     </message>
     <message>
-        <source>Check that the slot’s consumer is running and keeping up.</source>
-        <translation>Prüfen Sie, ob der Konsument des Slots läuft und Schritt hält.</translation>
-    </message>
-    <message>
-        <source>End the transaction, or terminate the session: %1.</source>
-        <translation>Schließen Sie die Transaktion ab oder beenden Sie die Sitzung: %1.</translation>
-    </message>
-    <message>
         <source>%1: session %2 (user %3) has been idle in transaction for %4.</source>
         <translation>%1: Sitzung %2 (Benutzer %3) ist seit %4 in einer Transaktion inaktiv.</translation>
     </message>
@@ -2471,10 +2271,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>other sessions may queue behind it until all connections are in use</source>
         <translation>andere Sitzungen können sich dahinter stauen, bis alle Verbindungen belegt sind</translation>
-    </message>
-    <message>
-        <source>Find and end the blocking transaction: %1.</source>
-        <translation>Suchen und beenden Sie die blockierende Transaktion: %1.</translation>
     </message>
     <message>
         <source>session %1 is holding back the xmin horizon</source>
@@ -2493,10 +2289,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Replikations-Slot %1 hält den xmin-Horizont auf</translation>
     </message>
     <message>
-        <source>Start the slot&apos;s consumer or end its oldest transaction. Drop the slot if it is unused.</source>
-        <translation>Starten Sie den Konsumenten des Slots oder beenden Sie seine älteste Transaktion. Löschen Sie den Slot, wenn er nicht verwendet wird.</translation>
-    </message>
-    <message>
         <source>%1: VACUUM cannot remove the dead rows of the last %2 million transactions.</source>
         <translation>%1: VACUUM kann die toten Zeilen der letzten %2 Millionen Transaktionen nicht entfernen.</translation>
     </message>
@@ -2509,16 +2301,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Transaktion hält ihre Sperren und hindert VACUUM daran, tote Zeilen zu entfernen, auch nach einem Neustart</translation>
     </message>
     <message>
-        <source>Check the outcome with its transaction manager. Then run COMMIT PREPARED %1 or ROLLBACK PREPARED %1 in that database.</source>
-        <translation>Prüfen Sie das Ergebnis bei ihrem Transaktionsmanager. Führen Sie dann in dieser Datenbank COMMIT PREPARED %1 oder ROLLBACK PREPARED %1 aus.</translation>
-    </message>
-    <message>
         <source>Patroni requires a watchdog, and no running member can use one</source>
         <translation>Patroni verlangt einen Watchdog, und kein laufendes Mitglied kann einen verwenden</translation>
-    </message>
-    <message>
-        <source>Deploy again to prepare the watchdog. If this alert remains, restart %1 on the member. To run without a watchdog, set patroni.watchdog to automatic and deploy.</source>
-        <translation>Stellen Sie das Projekt erneut bereit, um den Watchdog vorzubereiten. Wenn dieser Alarm bestehen bleibt, starten Sie %1 auf dem Mitglied neu. Für den Betrieb ohne Watchdog setzen Sie patroni.watchdog auf automatic und stellen Sie das Projekt bereit.</translation>
     </message>
     <message>
         <source>%1 cannot become the leader.</source>
@@ -2533,10 +2317,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Repository %1 (%2) empfängt kein WAL; pg_wal wächst, bis beide Repositorys jede WAL-Datei haben</translation>
     </message>
     <message>
-        <source>If the outage will outlast the free space, remove that repository from the project and deploy.</source>
-        <translation>Wenn der freie Speicherplatz nicht für die Dauer des Ausfalls reicht, entfernen Sie dieses Repository aus dem Projekt und stellen Sie das Projekt bereit.</translation>
-    </message>
-    <message>
         <source>This concerns repository %1 (%2).</source>
         <translation>Dies betrifft Repository %1 (%2).</translation>
     </message>
@@ -2547,10 +2327,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>the disk of that directory is not mounted, or its files were lost</source>
         <translation>die Festplatte dieses Verzeichnisses ist nicht eingehängt, oder seine Dateien sind verloren gegangen</translation>
-    </message>
-    <message>
-        <source>Mount the disk on %1. If the files are lost, switch over if %1 is the leader, then reinitialize %1.</source>
-        <translation>Hängen Sie die Festplatte auf %1 ein. Wenn die Dateien verloren sind, führen Sie ein Switchover durch, falls %1 der Leader ist, und initialisieren Sie dann %1 neu.</translation>
     </message>
     <message>
         <source>old data directories are using space (%1); remove those that you no longer need with %2</source>
@@ -2565,24 +2341,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>diese Dateisysteme unterstützen keine Reflinks</translation>
     </message>
     <message>
-        <source>Enlarge the disks. Until then, point-in-time recovery is possible only with --in-place.</source>
-        <translation>Vergrößern Sie die Festplatten. Bis dahin ist Point-in-Time-Recovery nur mit --in-place möglich.</translation>
-    </message>
-    <message>
-        <source>Enlarge the disks. Until then, point-in-time recovery is not possible on this member.</source>
-        <translation>Vergrößern Sie die Festplatten. Bis dahin ist Point-in-Time-Recovery auf diesem Mitglied nicht möglich.</translation>
-    </message>
-    <message>
         <source>part of the member&apos;s data is on that disk, which was unmounted or was not available in time at boot</source>
         <translation>ein Teil der Daten des Mitglieds liegt auf dieser Festplatte, die ausgehängt wurde oder beim Booten nicht rechtzeitig verfügbar war</translation>
     </message>
     <message>
         <source>PostgreSQL is down on %1: the tablespace directory %2 is missing.</source>
         <translation>PostgreSQL auf %1 ist ausgefallen: Das Tablespace-Verzeichnis %2 fehlt.</translation>
-    </message>
-    <message>
-        <source>On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres -m 700 %2. Patroni then starts PostgreSQL again.</source>
-        <translation>Hängen Sie auf %1 die Festplatte für dieses Verzeichnis ein und führen Sie aus: sudo install -d -o postgres -g postgres -m 700 %2. Patroni startet PostgreSQL dann wieder.</translation>
     </message>
     <message>
         <source>The restore test of repository %1 failed on %2: %3.</source>
@@ -2617,16 +2381,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>für diesen Load-Balancer ist kein Replikat mit höchstens %1 Rückstand verfügbar</translation>
     </message>
     <message>
-        <source>Bring a replica back online. Open sessions stay on the leader until they reconnect.</source>
-        <translation>Nehmen Sie ein Replikat wieder in Betrieb. Offene Sitzungen bleiben auf dem Leader, bis sie sich neu verbinden.</translation>
-    </message>
-    <message>
         <source>its replay lag exceeded haproxy.maximum_replica_lag (%1)</source>
         <translation>sein Rückstand bei der Wiedergabe hat haproxy.maximum_replica_lag (%1) überschritten</translation>
-    </message>
-    <message>
-        <source>Check the load and the long-running queries on %1. It gets clients again when it has caught up.</source>
-        <translation>Prüfen Sie die Last und die lang laufenden Anfragen auf %1. Das Replikat erhält wieder Clients, sobald es aufgeholt hat.</translation>
     </message>
     <message>
         <source>the service %1 is not installed</source>
@@ -2665,10 +2421,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>wartende Clients: %1; der Pool ist erschöpft, oder PostgreSQL ist nicht verfügbar</translation>
     </message>
     <message>
-        <source>Check Activity for long transactions. If there are none and the leader has free connections, increase pooler.pool_size.</source>
-        <translation>Suchen Sie unter „Aktivität“ nach langen Transaktionen. Wenn es keine gibt und der Leader freie Verbindungen hat, erhöhen Sie pooler.pool_size.</translation>
-    </message>
-    <message>
         <source>%1: PgBouncer on port %2 has %3 of at most %4 clients.</source>
         <translation>%1: PgBouncer auf Port %2 hat %3 von höchstens %4 Clients.</translation>
     </message>
@@ -2687,10 +2439,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>its service is running, but its admin console did not answer</source>
         <translation>sein Dienst läuft, aber seine Admin-Konsole hat nicht geantwortet</translation>
-    </message>
-    <message>
-        <source>Check its log and the load of the host. If it hangs, run systemctl restart %1.</source>
-        <translation>Prüfen Sie sein Log und die Last des Hosts. Wenn PgBouncer hängt, führen Sie systemctl restart %1 aus.</translation>
     </message>
     <message>
         <source>%1: PgBouncer is not accepting connections on port %2.</source>
@@ -2773,28 +2521,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Reparieren Sie den Host oder stoppen Sie den laufenden Howdah-Vorgang, der die Selbstisolierung aussetzt.</translation>
     </message>
     <message>
-        <source>Fix the host. It does not fence itself, because Patroni could not promote a healthy replica.</source>
-        <translation>Reparieren Sie den Host. Er isoliert sich nicht selbst, weil Patroni kein intaktes Replikat befördern könnte.</translation>
-    </message>
-    <message>
-        <source>A member was fenced recently, so look for a common cause. To force a failover, power off %1.</source>
-        <translation>Vor Kurzem wurde ein Mitglied isoliert; suchen Sie daher nach einer gemeinsamen Ursache. Um ein Failover zu erzwingen, schalten Sie %1 aus.</translation>
-    </message>
-    <message>
-        <source>Check the host. If the fault persists, %1 fences itself, and Patroni promotes a replica.</source>
-        <translation>Prüfen Sie den Host. Wenn die Störung weiter besteht, isoliert sich %1 selbst, und Patroni befördert ein Replikat.</translation>
-    </message>
-    <message>
-        <source>Fix the host, or power off %1 to force a failover. Self-fencing is off.</source>
-        <translation>Reparieren Sie den Host oder schalten Sie %1 aus, um ein Failover zu erzwingen. Die Selbstisolierung ist ausgeschaltet.</translation>
-    </message>
-    <message>
         <source>%1 holds the leader lock, but its promotion has not finished.</source>
         <translation>%1 hält die Leader-Sperre, aber seine Beförderung ist nicht abgeschlossen.</translation>
-    </message>
-    <message>
-        <source>Check the PostgreSQL log on %1. Writes resume when it has replayed all WAL.</source>
-        <translation>Prüfen Sie das PostgreSQL-Log auf %1. Schreibzugriffe sind wieder möglich, sobald das gesamte WAL wiedergegeben ist.</translation>
     </message>
     <message>
         <source>%1 is stalled.</source>
@@ -2817,10 +2545,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 hat sich selbst isoliert.</translation>
     </message>
     <message>
-        <source>Fix the host, or reboot it. The member rejoins automatically once its disks respond.</source>
-        <translation>Reparieren Sie den Host oder starten Sie ihn neu. Das Mitglied tritt automatisch wieder bei, sobald seine Festplatten antworten.</translation>
-    </message>
-    <message>
         <source>%1 was fenced, and has been restarted.</source>
         <translation>%1 war isoliert und wurde neu gestartet.</translation>
     </message>
@@ -2833,16 +2557,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Mitgliedsprüfung ist auf %1 nicht installiert.</translation>
     </message>
     <message>
-        <source>Deploy the project. That does not restart PostgreSQL.</source>
-        <translation>Stellen Sie das Projekt bereit. PostgreSQL wird dabei nicht neu gestartet.</translation>
-    </message>
-    <message>
         <source>The member check on %1 has no current result.</source>
         <translation>Die Mitgliedsprüfung auf %1 hat kein aktuelles Ergebnis.</translation>
-    </message>
-    <message>
-        <source>Read its log with journalctl -u %1. A deployment starts it if it is stopped.</source>
-        <translation>Lesen Sie ihr Log mit journalctl -u %1. Wenn sie gestoppt ist, wird sie durch eine Bereitstellung gestartet.</translation>
     </message>
     <message>
         <source>%1 keeps unarchived WAL in %2 (files: %3).</source>
@@ -2867,14 +2583,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Replication slot %1 of database %2 is withheld.</source>
         <translation>Replikations-Slot %1 von Datenbank %2 wird zurückgehalten.</translation>
-    </message>
-    <message>
-        <source>Reset the consumer, and then run %1.</source>
-        <translation>Setzen Sie den Konsumenten zurück und führen Sie dann %1 aus.</translation>
-    </message>
-    <message>
-        <source>Check the PostgreSQL log on %1. Until the subscription runs, its publisher retains WAL.</source>
-        <translation>Prüfen Sie das PostgreSQL-Log auf %1. Bis die Subskription läuft, hält ihr Publikationsserver WAL vor.</translation>
     </message>
     <message>
         <source>Subscription %1 of database %2 can lose rows in a failover, without an error.</source>
@@ -2917,20 +2625,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>er existiert auf dem Leader, wechselt aber nicht zu einem neuen Leader</translation>
     </message>
     <message>
-        <source>Run %1.</source>
-        <translation>Führen Sie %1 aus.</translation>
-    </message>
-    <message>
         <source>%1: its copy of replication slot %2 would not work after a promotion.</source>
         <translation>%1: Die dortige Kopie von Replikations-Slot %2 würde nach einer Beförderung nicht funktionieren.</translation>
     </message>
     <message>
         <source>the slot needs WAL that this replica does not have</source>
         <translation>der Slot benötigt WAL, das dieses Replikat nicht hat</translation>
-    </message>
-    <message>
-        <source>Let the slot’s consumer catch up. Patroni then copies the slot again, which restarts the replica.</source>
-        <translation>Lassen Sie den Konsumenten des Slots aufholen. Patroni kopiert den Slot dann erneut, wobei das Replikat neu gestartet wird.</translation>
     </message>
     <message>
         <source>Disk usage, warning (%)</source>
@@ -3045,48 +2745,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Warten Sie, bis der Vorgang beendet ist.</translation>
     </message>
     <message>
-        <source>Its data and backups are kept. If nobody decommissioned it, see Disaster recovery in the manual.</source>
-        <translation>Seine Daten und Backups bleiben erhalten. Falls ihn niemand außer Betrieb genommen hat, lesen Sie „Disaster Recovery“ im Handbuch.</translation>
-    </message>
-    <message>
-        <source>Deploy it with %1.</source>
-        <translation>Stellen Sie ihn mit %1 bereit.</translation>
-    </message>
-    <message>
-        <source>Free space in etcd with %1.</source>
-        <translation>Geben Sie mit %1 Speicherplatz in etcd frei.</translation>
-    </message>
-    <message>
-        <source>Start etcd on %1; no other action is needed once quorum is restored. If the loss is permanent, use %2.</source>
-        <translation>Starten Sie etcd auf %1; sobald das Quorum wieder besteht, ist nichts weiter zu tun. Wenn der Verlust dauerhaft ist, verwenden Sie %2.</translation>
-    </message>
-    <message>
-        <source>To resume it, run %1 again.</source>
-        <translation>Um es fortzusetzen, führen Sie %1 erneut aus.</translation>
-    </message>
-    <message>
-        <source>Resume automatic failover with %1.</source>
-        <translation>Setzen Sie das automatische Failover mit %1 fort.</translation>
-    </message>
-    <message>
         <source>Make sure that etcd and its host are running: %1.</source>
         <translation>Stellen Sie sicher, dass etcd und sein Host laufen: %1.</translation>
-    </message>
-    <message>
-        <source>Request and import new certificates with %1, then deploy. Replication also depends on them.</source>
-        <translation>Beantragen und importieren Sie neue Zertifikate mit %1 und stellen Sie dann bereit. Auch die Replikation hängt von ihnen ab.</translation>
-    </message>
-    <message>
-        <source>Complete it with %1, or abort it.</source>
-        <translation>Schließen Sie sie mit %1 ab, oder brechen Sie sie ab.</translation>
-    </message>
-    <message>
-        <source>Continue it with %1, or abort it.</source>
-        <translation>Setzen Sie sie mit %1 fort, oder brechen Sie sie ab.</translation>
-    </message>
-    <message>
-        <source>Check the source and the leader&apos;s log. If the slot is lost, run %1, or abort the migration.</source>
-        <translation>Prüfen Sie die Quelle und das Log des Leaders. Ist der Slot verloren, führen Sie %1 aus, oder brechen Sie die Migration ab.</translation>
     </message>
     <message>
         <source>after a restore, upgrade, rollback or site promotion, its consumer would have skipped rows without an error</source>
@@ -3121,20 +2781,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>er erhält nur archiviertes WAL oder gar keines</translation>
     </message>
     <message>
-        <source>Check %1. Only if it is lost, promote this site with %2.</source>
-        <translation>Prüfen Sie %1. Nur wenn er verloren ist, befördern Sie diesen Standort mit %2.</translation>
-    </message>
-    <message>
         <source>Check the network between the sites, and the log of the standby leader.</source>
         <translation>Prüfen Sie das Netzwerk zwischen den Standorten und das Log des Standby-Leaders.</translation>
     </message>
     <message>
         <source>Both %1 and %2 accept writes.</source>
         <translation>Sowohl %1 als auch %2 nehmen Schreibzugriffe an.</translation>
-    </message>
-    <message>
-        <source>Stop the clients of the site that should be the standby, and its members. See Standby site in the manual.</source>
-        <translation>Stoppen Sie die Clients und die Mitglieder des Standorts, der Standby sein sollte. Siehe „Standby site“ im Handbuch.</translation>
     </message>
     <message>
         <source>%1 is read-only, because it cannot confirm that it is still the primary site.</source>
@@ -3145,24 +2797,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>alle seine Mitglieder wurden neu gestartet, und %1 antwortet nicht als Standby-Standort</translation>
     </message>
     <message>
-        <source>Restore the connection to %1. If you know that nobody has promoted it, run %2.</source>
-        <translation>Stellen Sie die Verbindung zu %1 wieder her. Wenn Sie wissen, dass ihn niemand befördert hat, führen Sie %2 aus.</translation>
-    </message>
-    <message>
         <source>A switch between %1 and %2 has not been completed.</source>
         <translation>Ein Wechsel zwischen %1 und %2 wurde nicht abgeschlossen.</translation>
     </message>
     <message>
-        <source>Complete it, or cancel it, with %1.</source>
-        <translation>Schließen Sie ihn mit %1 ab, oder brechen Sie ihn damit ab.</translation>
-    </message>
-    <message>
         <source>replication may fail at its next connection</source>
         <translation>die Replikation kann bei ihrer nächsten Verbindung fehlschlagen</translation>
-    </message>
-    <message>
-        <source>Update both with %1.</source>
-        <translation>Aktualisieren Sie beide mit %1.</translation>
     </message>
     <message>
         <source>The standby site lags by %1.</source>
@@ -3171,10 +2811,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Lag of the standby site (s)</source>
         <translation>Rückstand des Standby-Standorts (s)</translation>
-    </message>
-    <message>
-        <source>Keep clients away from %1, which has old data. Make it the standby site again with %2.</source>
-        <translation>Halten Sie Clients von %1 fern, der alte Daten hat. Machen Sie ihn mit %2 wieder zum Standby-Standort.</translation>
     </message>
     <message>
         <source>Patroni on this member has not demoted PostgreSQL yet</source>
@@ -3201,24 +2837,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Festplatte von %1 auf %2 ist ausgefallen.</translation>
     </message>
     <message>
-        <source>Stop the member with %2, and read the kernel log. Unmount %1 and repair it, then run %3. If the disk is lost, replace it and deploy.</source>
-        <translation>Stoppen Sie das Mitglied mit %2 und lesen Sie das Kernel-Log. Hängen Sie %1 aus, reparieren Sie es und führen Sie dann %3 aus. Ist die Festplatte verloren, ersetzen Sie sie und stellen Sie erneut bereit.</translation>
-    </message>
-    <message>
-        <source>Keep these files. They are archived automatically when the repository responds.</source>
-        <translation>Bewahren Sie diese Dateien auf. Sie werden automatisch archiviert, sobald das Repository antwortet.</translation>
-    </message>
-    <message>
         <source>%1 archives and replays WAL with plain pgBackRest, because Howdah&apos;s program cannot start.</source>
         <translation>%1 archiviert WAL und spielt es direkt mit pgBackRest ein, weil das Programm von Howdah nicht starten kann.</translation>
     </message>
     <message>
         <source>a failover can wait for a repository that does not respond, and leave a gap in the archive</source>
         <translation>ein Failover kann auf ein Repository warten, das nicht antwortet, und eine Lücke im Archiv hinterlassen</translation>
-    </message>
-    <message>
-        <source>Run %1 %2 check on %3 to see the error. A deployment installs the program again.</source>
-        <translation>Führen Sie %1 %2 check auf %3 aus, um den Fehler zu sehen. Eine Bereitstellung installiert das Programm erneut.</translation>
     </message>
     <message>
         <source>this member is the leader, and its lock expires unless Patroni returns</source>
@@ -3251,22 +2875,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Backups: not all WAL has been checked for gaps yet.</source>
         <translation>Backups: Noch nicht das gesamte WAL wurde auf Lücken geprüft.</translation>
-    </message>
-    <message>
-        <source>Each check covers up to 96 GiB more. Incremental backups also shorten a restore.</source>
-        <translation>Jede Prüfung erfasst bis zu 96 GiB mehr. Inkrementelle Backups verkürzen außerdem eine Wiederherstellung.</translation>
-    </message>
-    <message>
-        <source>The data files alone take %1, so no schedule meets the objective. Use faster disks or a closer repository, or raise the objective.</source>
-        <translation>Schon die Datendateien benötigen %1, daher erfüllt kein Zeitplan das Ziel. Verwenden Sie schnellere Festplatten oder ein näheres Repository, oder erhöhen Sie das Ziel.</translation>
-    </message>
-    <message>
-        <source>Take a backup now. At the recent WAL rate, even hourly backups do not meet the objective.</source>
-        <translation>Erstellen Sie jetzt ein Backup. Bei der aktuellen WAL-Rate erfüllen selbst stündliche Backups das Ziel nicht.</translation>
-    </message>
-    <message>
-        <source>Take a backup now. At the recent WAL rate, %1: &quot;%2&quot; meets the objective.</source>
-        <translation>Erstellen Sie jetzt ein Backup. Bei der aktuellen WAL-Rate erfüllt %1: &quot;%2&quot; das Ziel.</translation>
     </message>
     <message>
         <source>Backups: a restore would take %1, but the objective is %2 min.</source>
@@ -3305,10 +2913,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1: %2 beschädigte Seiten in Datenbank %3 erkannt.</translation>
     </message>
     <message>
-        <source>The operation can also cause this kind of alert.</source>
-        <translation>Auch der Vorgang kann einen solchen Alarm auslösen.</translation>
-    </message>
-    <message>
         <source>this host is the leader; if it is down, clients cannot write until etcd has quorum again</source>
         <translation>dieser Host ist der Leader; ist er ausgefallen, können Clients erst wieder schreiben, wenn etcd ein Quorum hat</translation>
     </message>
@@ -3325,10 +2929,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>ein früherer Leader benötigt pg_rewind, bevor er dem neuen folgen kann</translation>
     </message>
     <message>
-        <source>Wait. Do not stop Patroni there: an interrupted pg_rewind leaves unusable data.</source>
-        <translation>Warten Sie. Stoppen Sie Patroni dort nicht: Ein unterbrochenes pg_rewind hinterlässt unbrauchbare Daten.</translation>
-    </message>
-    <message>
         <source>%1 and %2 were deployed with different hosts, settings, users or passwords.</source>
         <translation>%1 und %2 wurden mit unterschiedlichen Hosts, Einstellungen, Benutzern oder Passwörtern bereitgestellt.</translation>
     </message>
@@ -3341,10 +2941,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Load-Balancer nehmen ein Mitglied aus dem Betrieb, solange sein Patroni nicht antwortet</translation>
     </message>
     <message>
-        <source>Do not fail over while that primary is running. Get Patroni running on %1 first.</source>
-        <translation>Führen Sie kein Failover durch, solange dieser Primärserver läuft. Bringen Sie zuerst Patroni auf %1 zum Laufen.</translation>
-    </message>
-    <message>
         <source>%1: HAProxy is not listening on port %2.</source>
         <translation>%1: HAProxy lauscht nicht auf Port %2.</translation>
     </message>
@@ -3355,34 +2951,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Deploy again, or set haproxy.replica_port to the port that HAProxy uses.</source>
         <translation>Stellen Sie erneut bereit oder setzen Sie haproxy.replica_port auf den Port, den HAProxy verwendet.</translation>
-    </message>
-    <message>
-        <source>Deploy again to resume it; if it has failed, correct the project first. If a host was being removed, repeat its removal instead.</source>
-        <translation>Stellen Sie erneut bereit, um sie fortzusetzen; wenn sie fehlgeschlagen ist, korrigieren Sie zuerst das Projekt. Wurde gerade ein Host entfernt, wiederholen Sie stattdessen das Entfernen.</translation>
-    </message>
-    <message>
-        <source>To drop a slot that postgres.slots lists, remove it there and deploy. For any other, run on %1: SELECT pg_drop_replication_slot(&apos;%2&apos;).</source>
-        <translation>Um einen Slot aus postgres.slots zu löschen, entfernen Sie ihn dort und stellen Sie bereit. Für jeden anderen führen Sie auf %1 aus: SELECT pg_drop_replication_slot(&apos;%2&apos;).</translation>
-    </message>
-    <message>
-        <source>Install what is missing on %1, or set a working value in the project and run %2.</source>
-        <translation>Installieren Sie, was auf %1 fehlt, oder setzen Sie im Projekt einen funktionierenden Wert und führen Sie %2 aus.</translation>
-    </message>
-    <message>
-        <source>Correct the file on %1, or write it again with %2.</source>
-        <translation>Korrigieren Sie die Datei auf %1, oder schreiben Sie sie mit %2 neu.</translation>
-    </message>
-    <message>
-        <source>Fix the error on %1. Do not restart a member until then.</source>
-        <translation>Beheben Sie den Fehler auf %1. Starten Sie bis dahin kein Mitglied neu.</translation>
-    </message>
-    <message>
-        <source>Run %1 to %2, which was changed with ALTER SYSTEM.</source>
-        <translation>Führen Sie %1 aus (%2). Der Wert wurde mit ALTER SYSTEM geändert.</translation>
-    </message>
-    <message>
-        <source>Run %1 to %2. If the project has the wrong value, correct it too.</source>
-        <translation>Führen Sie %1 aus (%2). Wenn das Projekt den falschen Wert enthält, korrigieren Sie ihn auch dort.</translation>
     </message>
     <message>
         <source>%1 on %2 would not work after a restart.</source>
@@ -3399,10 +2967,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 on %2 does not work with %3.</source>
         <translation>%1 auf %2 funktioniert nicht. Ursache: %3.</translation>
-    </message>
-    <message>
-        <source>Fix the error on %1, or write the service’s files again with %2. Do not restart the service or the host until then.</source>
-        <translation>Beheben Sie den Fehler auf %1 oder schreiben Sie die Dateien des Dienstes mit %2 neu. Starten Sie bis dahin weder den Dienst noch den Host neu.</translation>
     </message>
     <message>
         <source>Run systemctl unmask %1 on %2.</source>
@@ -3441,10 +3005,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Repository %1 hat das WAL bis %2.</translation>
     </message>
     <message>
-        <source>Check the etcd log on %1. If etcd has lost its data there, run %2.</source>
-        <translation>Prüfen Sie das etcd-Protokoll auf %1. Wenn etcd dort seine Daten verloren hat, führen Sie %2 aus.</translation>
-    </message>
-    <message>
         <source>%1 cannot work as %2 on %3, so a former leader could not rejoin.</source>
         <translation>%1 kann auf %3 nicht als %2 arbeiten; ein früherer Leader könnte daher nicht wieder beitreten.</translation>
     </message>
@@ -3453,24 +3013,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 kann sich nicht als %2 mit %3 verbinden; ein Replikat könnte das Streaming daher nicht fortsetzen.</translation>
     </message>
     <message>
-        <source>Run %1, which restores the role&apos;s password, privileges and access rules. If the error names a limit or the network, correct that instead.</source>
-        <translation>Führen Sie %1 aus; das stellt Passwort, Rechte und Zugriffsregeln der Rolle wieder her. Wenn der Fehler ein Limit oder das Netzwerk nennt, beheben Sie stattdessen diese Ursache.</translation>
-    </message>
-    <message>
         <source>Backups: the %1 backup on %2 failed at %3.</source>
         <translation>Backups: Das Backup vom Typ %1 auf %2 ist um %3 fehlgeschlagen.</translation>
     </message>
     <message>
-        <source>Correct the cause, and repeat the backup with %1.</source>
-        <translation>Beheben Sie die Ursache, und wiederholen Sie das Backup mit %1.</translation>
-    </message>
-    <message>
         <source>Database %1 is in the project, but not in the cluster.</source>
         <translation>Die Datenbank %1 steht im Projekt, fehlt aber im Cluster.</translation>
-    </message>
-    <message>
-        <source>A deployment creates it empty. If it was renamed or dropped, correct the project first.</source>
-        <translation>Eine Bereitstellung legt sie leer an. Wenn sie umbenannt oder gelöscht wurde, korrigieren Sie zuerst das Projekt.</translation>
     </message>
     <message>
         <source>%1 lacks the declared replication slot %2.</source>
@@ -3485,8 +3033,604 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Patroni hat ihn nicht kopiert; sein Verbraucher würde daher nach einem Failover Änderungen verlieren</translation>
     </message>
     <message>
-        <source>Check Patroni&apos;s log on the leader and on %1. The slot&apos;s database and plugin must exist, and max_replication_slots must have room.</source>
-        <translation>Prüfen Sie das Protokoll von Patroni auf dem Leader und auf %1. Datenbank und Plugin des Slots müssen vorhanden sein, und max_replication_slots muss ausreichen.</translation>
+        <source>Check the PostgreSQL log on %1 for the error of archive_command, which must work on every member.</source>
+        <translation>Prüfen Sie im PostgreSQL-Log auf %1 den Fehler von archive_command, das auf jedem Mitglied funktionieren muss.</translation>
+    </message>
+    <message>
+        <source>pgBackRest was disabled on %1 with “pgbackrest stop”; to enable it again, remove the stop file: %2</source>
+        <translation>pgBackRest wurde auf %1 mit „pgbackrest stop“ deaktiviert; entfernen Sie zum Aktivieren die Stoppdatei: %2</translation>
+    </message>
+    <message>
+        <source>Restore access to that repository, or remove it from the project and deploy if the outage will outlast the free space.</source>
+        <translation>Stellen Sie den Zugriff auf dieses Repository wieder her, oder entfernen Sie es aus dem Projekt und stellen Sie bereit, wenn der freie Speicherplatz nicht reicht.</translation>
+    </message>
+    <message>
+        <source>Deploy to restore the host&apos;s pgBackRest configuration, and check its instance role, route or mount if the error persists.</source>
+        <translation>Stellen Sie bereit, um die pgBackRest-Konfiguration des Hosts wiederherzustellen, und prüfen Sie Instanzrolle, Route oder Einhängepunkt, falls der Fehler bleibt.</translation>
+    </message>
+    <message>
+        <source>Test the connection to the repository, and its key.</source>
+        <translation>Testen Sie die Verbindung zum Repository und dessen Schlüssel.</translation>
+    </message>
+    <message>
+        <source>Take a backup now; archived WAL cannot be restored without a base backup.</source>
+        <translation>Erstellen Sie jetzt ein Backup; archiviertes WAL lässt sich ohne Basisbackup nicht wiederherstellen.</translation>
+    </message>
+    <message>
+        <source>Check the pgBackRest log for the affected files, and keep the last good backup.</source>
+        <translation>Suchen Sie im pgBackRest-Log die betroffenen Dateien, und bewahren Sie das letzte intakte Backup auf.</translation>
+    </message>
+    <message>
+        <source>Bring a replica back online; open sessions stay on the leader until they reconnect.</source>
+        <translation>Nehmen Sie ein Replikat wieder in Betrieb; offene Sitzungen bleiben auf dem Leader, bis sie sich neu verbinden.</translation>
+    </message>
+    <message>
+        <source>Bring a replica back online; until then, read-only clients can use port %1.</source>
+        <translation>Nehmen Sie ein Replikat wieder in Betrieb; bis dahin können lesende Clients Port %1 verwenden.</translation>
+    </message>
+    <message>
+        <source>HAProxy on %1 is not responding.</source>
+        <translation>HAProxy auf %1 antwortet nicht.</translation>
+    </message>
+    <message>
+        <source>its service is running, but its statistics socket did not answer</source>
+        <translation>der Dienst läuft, aber sein Statistik-Socket hat nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>Check the load of %1, and restart HAProxy if it hangs.</source>
+        <translation>Prüfen Sie die Last von %1, und starten Sie HAProxy neu, falls es hängt.</translation>
+    </message>
+    <message>
+        <source>Allow connections from %1 to port %2 on %3 in the firewalls between them.</source>
+        <translation>Erlauben Sie in den Firewalls dazwischen Verbindungen von %1 zu Port %2 auf %3.</translation>
+    </message>
+    <message>
+        <source>Check the load and the long-running queries on %1; it gets clients again when it has caught up.</source>
+        <translation>Prüfen Sie die Last und lang laufende Anfragen auf %1; es erhält wieder Clients, wenn es aufgeholt hat.</translation>
+    </message>
+    <message>
+        <source>If nobody decommissioned it, see Disaster recovery in the manual; its data and backups are kept.</source>
+        <translation>Falls ihn niemand außer Betrieb genommen hat, lesen Sie „Disaster recovery“ im Handbuch; Daten und Backups sind erhalten.</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 cannot reach etcd.</source>
+        <translation>Patroni auf %1 erreicht etcd nicht.</translation>
+    </message>
+    <message>
+        <source>Patroni cannot reach etcd; the leader becomes read-only within %1 s.</source>
+        <translation>Patroni erreicht etcd nicht; der Leader wird innerhalb von %1 s schreibgeschützt.</translation>
+    </message>
+    <message>
+        <source>Bring the etcd members back online; Patroni then elects a leader.</source>
+        <translation>Nehmen Sie die etcd-Mitglieder wieder in Betrieb; Patroni wählt dann einen Leader.</translation>
+    </message>
+    <message>
+        <source>Free space in etcd.</source>
+        <translation>Geben Sie Speicherplatz in etcd frei.</translation>
+    </message>
+    <message>
+        <source>%1 may have the latest commits, and its data disk is not mounted; do not fail over yet</source>
+        <translation>%1 hat möglicherweise die neuesten Commits, und seine Datenfestplatte ist nicht eingehängt; führen Sie noch kein Failover aus</translation>
+    </message>
+    <message>
+        <source>Deploy again, which identifies that server, and disables it if it is Debian’s default cluster.</source>
+        <translation>Stellen Sie erneut bereit; das ermittelt diesen Server und deaktiviert ihn, wenn er Debians Standardcluster ist.</translation>
+    </message>
+    <message>
+        <source>Find the reason in Patroni’s log on the members.</source>
+        <translation>Suchen Sie den Grund im Patroni-Log der Mitglieder.</translation>
+    </message>
+    <message>
+        <source>Fail over to the most advanced member; commits that it lacks are lost.</source>
+        <translation>Führen Sie ein Failover auf das aktuellste Mitglied aus; Commits, die ihm fehlen, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Bring %1 back online, or fail over and lose the commits that the new leader lacks.</source>
+        <translation>Nehmen Sie %1 wieder in Betrieb, oder führen Sie ein Failover aus und verlieren Sie die Commits, die dem neuen Leader fehlen.</translation>
+    </message>
+    <message>
+        <source>Patroni may not promote any running member (%1)</source>
+        <translation>Patroni darf kein laufendes Mitglied befördern (%1)</translation>
+    </message>
+    <message>
+        <source>No load balancer finds a leader.</source>
+        <translation>Kein Load-Balancer findet einen Leader.</translation>
+    </message>
+    <message>
+        <source>Could not determine the leader.</source>
+        <translation>Der Leader konnte nicht ermittelt werden.</translation>
+    </message>
+    <message>
+        <source>no current member list could be read, and some members did not respond</source>
+        <translation>es konnte keine aktuelle Mitgliederliste gelesen werden, und einige Mitglieder haben nicht geantwortet</translation>
+    </message>
+    <message>
+        <source>Restore the connection to the members.</source>
+        <translation>Stellen Sie die Verbindung zu den Mitgliedern wieder her.</translation>
+    </message>
+    <message>
+        <source>Get Patroni running on %1, and do not fail over while that primary is running.</source>
+        <translation>Bringen Sie Patroni auf %1 zum Laufen, und führen Sie kein Failover aus, solange dieser Primärserver läuft.</translation>
+    </message>
+    <message>
+        <source>Wait until %1 for Patroni to elect a leader.</source>
+        <translation>Warten Sie bis %1, ob Patroni einen Leader wählt.</translation>
+    </message>
+    <message>
+        <source>Restart PostgreSQL.</source>
+        <translation>Starten Sie PostgreSQL neu.</translation>
+    </message>
+    <message>
+        <source>Fix the error, and restart PostgreSQL if logins still fail.</source>
+        <translation>Beheben Sie den Fehler, und starten Sie PostgreSQL neu, falls Anmeldungen weiter fehlschlagen.</translation>
+    </message>
+    <message>
+        <source>Check the load, memory and disks on %1; if the problem persists, power off the host to trigger a failover.</source>
+        <translation>Prüfen Sie Last, Arbeitsspeicher und Festplatten auf %1; bleibt das Problem, schalten Sie den Host aus, um ein Failover auszulösen.</translation>
+    </message>
+    <message>
+        <source>Switch over to a member that does not have this alert, then reinitialize %1, and keep the last good backup.</source>
+        <translation>Führen Sie ein Switchover auf ein Mitglied ohne diesen Alarm aus, initialisieren Sie dann %1 neu, und bewahren Sie das letzte intakte Backup auf.</translation>
+    </message>
+    <message>
+        <source>Reinitialize %1; if the corruption recurs, its disk or memory is faulty.</source>
+        <translation>Initialisieren Sie %1 neu; tritt die Beschädigung erneut auf, sind Festplatte oder Arbeitsspeicher defekt.</translation>
+    </message>
+    <message>
+        <source>Mount the disk on %1; if the files are lost, switch over if %1 is the leader, then reinitialize %1.</source>
+        <translation>Hängen Sie die Festplatte auf %1 ein; sind die Dateien verloren, führen Sie ein Switchover aus, falls %1 der Leader ist, und initialisieren Sie dann %1 neu.</translation>
+    </message>
+    <message>
+        <source>Free space without deleting files in pg_wal, or enlarge the disk; PostgreSQL stops when it is full.</source>
+        <translation>Geben Sie Speicherplatz frei, ohne Dateien in pg_wal zu löschen, oder vergrößern Sie die Festplatte; ist sie voll, stoppt PostgreSQL.</translation>
+    </message>
+    <message>
+        <source>Enlarge the disks; until then, a point-in-time recovery must overwrite the current data.</source>
+        <translation>Vergrößern Sie die Festplatten; bis dahin muss eine Point-in-Time-Recovery die aktuellen Daten überschreiben.</translation>
+    </message>
+    <message>
+        <source>Enlarge the disks; until then, point-in-time recovery is not possible on this member.</source>
+        <translation>Vergrößern Sie die Festplatten; bis dahin ist auf diesem Mitglied keine Point-in-Time-Recovery möglich.</translation>
+    </message>
+    <message>
+        <source>Look for long transactions, and increase pooler.pool_size only if there are none and the leader has free connections.</source>
+        <translation>Suchen Sie nach langen Transaktionen, und erhöhen Sie pooler.pool_size nur, wenn es keine gibt und der Leader freie Verbindungen hat.</translation>
+    </message>
+    <message>
+        <source>Check its log and the load of the host, and run systemctl restart %1 if it hangs.</source>
+        <translation>Prüfen Sie sein Log und die Last des Hosts, und führen Sie systemctl restart %1 aus, falls es hängt.</translation>
+    </message>
+    <message>
+        <source>the current leader becomes read-only within %1 s</source>
+        <translation>der aktuelle Leader wird innerhalb von %1 s schreibgeschützt</translation>
+    </message>
+    <message>
+        <source>Start etcd on %1, or recover the cluster if the loss is permanent.</source>
+        <translation>Starten Sie etcd auf %1, oder stellen Sie den Cluster wieder her, wenn der Verlust dauerhaft ist.</translation>
+    </message>
+    <message>
+        <source>etcd on %1 has no quorum.</source>
+        <translation>etcd auf %1 hat kein Quorum.</translation>
+    </message>
+    <message>
+        <source>the other etcd members could not be checked</source>
+        <translation>die anderen etcd-Mitglieder konnten nicht geprüft werden</translation>
+    </message>
+    <message>
+        <source>Restore the connection to the other etcd members.</source>
+        <translation>Stellen Sie die Verbindung zu den anderen etcd-Mitgliedern wieder her.</translation>
+    </message>
+    <message>
+        <source>Could not check etcd on %1.</source>
+        <translation>etcd auf %1 konnte nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>etcd is unavailable on %1; one more failure loses quorum.</source>
+        <translation>etcd ist auf %1 nicht verfügbar; mit einem weiteren Ausfall geht das Quorum verloren.</translation>
+    </message>
+    <message>
+        <source>etcd is unavailable on %1.</source>
+        <translation>etcd ist auf %1 nicht verfügbar.</translation>
+    </message>
+    <message>
+        <source>%1 of %2 etcd members are known to be healthy</source>
+        <translation>%1 von %2 etcd-Mitgliedern sind nachweislich intakt</translation>
+    </message>
+    <message>
+        <source>Check the etcd log on %1, and recover the cluster if etcd has lost its data there.</source>
+        <translation>Prüfen Sie das etcd-Log auf %1, und stellen Sie den Cluster wieder her, falls etcd dort seine Daten verloren hat.</translation>
+    </message>
+    <message>
+        <source>Clients cannot write.</source>
+        <translation>Clients können nicht schreiben.</translation>
+    </message>
+    <message>
+        <source>Clients can still write.</source>
+        <translation>Clients können weiterhin schreiben.</translation>
+    </message>
+    <message>
+        <source>Writes may have stopped.</source>
+        <translation>Schreibzugriffe sind möglicherweise unterbrochen.</translation>
+    </message>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+    <message>
+        <source>Also on %1.</source>
+        <translation>Auch auf %1.</translation>
+    </message>
+    <message>
+        <source>%1 is down, or cut off from the network.</source>
+        <translation>%1 ist ausgefallen oder vom Netzwerk getrennt.</translation>
+    </message>
+    <message>
+        <source>neither this computer nor %1 can reach it</source>
+        <translation>weder dieser Computer noch %1 erreichen den Host</translation>
+    </message>
+    <message>
+        <source>the host is up, because %1 can reach it</source>
+        <translation>der Host läuft, denn %1 erreicht ihn</translation>
+    </message>
+    <message>
+        <source>Check the SSH server and the load of %1, and this computer’s network.</source>
+        <translation>Prüfen Sie den SSH-Server und die Last von %1 sowie das Netzwerk dieses Computers.</translation>
+    </message>
+    <message>
+        <source>Set up time synchronization; clock skew can cause etcd leases and S3 requests to fail.</source>
+        <translation>Richten Sie die Zeitsynchronisation ein; abweichende Uhren können etcd-Leases und S3-Anfragen scheitern lassen.</translation>
+    </message>
+    <message>
+        <source>Request and import new certificates, then deploy; replication also depends on them.</source>
+        <translation>Fordern Sie neue Zertifikate an, importieren Sie sie und stellen Sie bereit; auch die Replikation hängt von ihnen ab.</translation>
+    </message>
+    <message>
+        <source>Reset the consumer, and then release the slot.</source>
+        <translation>Setzen Sie den Konsumenten zurück, und geben Sie dann den Slot frei.</translation>
+    </message>
+    <message>
+        <source>Release the slot.</source>
+        <translation>Geben Sie den Slot frei.</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log on %1; until the subscription runs, its publisher retains WAL.</source>
+        <translation>Prüfen Sie das PostgreSQL-Log auf %1; bis die Subskription läuft, hält ihr Publikationsserver WAL zurück.</translation>
+    </message>
+    <message>
+        <source>Check the network and the PostgreSQL log on %1.</source>
+        <translation>Prüfen Sie das Netzwerk und das PostgreSQL-Log auf %1.</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log on %1, and reinitialize the replica only if the log reports unavailable WAL or an incorrect prev-link.</source>
+        <translation>Prüfen Sie das PostgreSQL-Log auf %1, und initialisieren Sie das Replikat nur neu, wenn es fehlendes WAL oder einen falschen prev-link meldet.</translation>
+    </message>
+    <message>
+        <source>Check its disks, network and long-running queries; a replica that lags by more than %1 is not a failover candidate.</source>
+        <translation>Prüfen Sie Festplatten, Netzwerk und lang laufende Anfragen; ein Replikat mit mehr als %1 Rückstand ist kein Failover-Kandidat.</translation>
+    </message>
+    <message>
+        <source>Check the replica for long-running queries; it can be promoted, but returns stale data until replay catches up.</source>
+        <translation>Prüfen Sie das Replikat auf lang laufende Anfragen; es kann befördert werden, liefert aber veraltete Daten, bis die Wiedergabe aufgeholt hat.</translation>
+    </message>
+    <message>
+        <source>Stop %1 now, and save any rows that exist only there before you start it again.</source>
+        <translation>Stoppen Sie %1 jetzt, und sichern Sie vor dem nächsten Start alle Zeilen, die nur dort existieren.</translation>
+    </message>
+    <message>
+        <source>Stop Patroni on %1, then start it again.</source>
+        <translation>Stoppen Sie Patroni auf %1, und starten Sie es dann wieder.</translation>
+    </message>
+    <message>
+        <source>Find the reason in the Patroni log on %1.</source>
+        <translation>Suchen Sie den Grund im Patroni-Log auf %1.</translation>
+    </message>
+    <message>
+        <source>Follow it in the log, and do not stop Patroni: an interrupted pg_rewind leaves unusable data.</source>
+        <translation>Verfolgen Sie es im Log, und stoppen Sie Patroni nicht: Ein unterbrochenes pg_rewind hinterlässt unbrauchbare Daten.</translation>
+    </message>
+    <message>
+        <source>Wait until %1 for the member to start.</source>
+        <translation>Warten Sie bis %1 auf den Start des Mitglieds.</translation>
+    </message>
+    <message>
+        <source>Wait until %1 for the replica to reconnect.</source>
+        <translation>Warten Sie bis %1, ob sich das Replikat neu verbindet.</translation>
+    </message>
+    <message>
+        <source>Reinitialize the member now.</source>
+        <translation>Initialisieren Sie das Mitglied jetzt neu.</translation>
+    </message>
+    <message>
+        <source>Compare the data before you reinitialize %1, which may have the only copy of the latest commits.</source>
+        <translation>Vergleichen Sie die Daten, bevor Sie %1 neu initialisieren, das möglicherweise als einziges die neuesten Commits hat.</translation>
+    </message>
+    <message>
+        <source>Reinitialize %2 only if it stays on the old timeline after you have run SELECT txid_current(), pg_switch_wal() on %1 several times.</source>
+        <translation>Initialisieren Sie %2 nur neu, wenn es auf der alten Zeitleiste bleibt, nachdem Sie auf %1 mehrmals SELECT txid_current(), pg_switch_wal() ausgeführt haben.</translation>
+    </message>
+    <message>
+        <source>it is unknown which of these hosts is at fault</source>
+        <translation>es ist unbekannt, an welchem dieser Hosts es liegt</translation>
+    </message>
+    <message>
+        <source>The network is partitioned: %1 cannot reach %2.</source>
+        <translation>Das Netzwerk ist partitioniert: %1 erreicht %2 nicht.</translation>
+    </message>
+    <message>
+        <source>The network is partitioned into groups that cannot reach each other: %1.</source>
+        <translation>Das Netzwerk ist in Gruppen partitioniert, die einander nicht erreichen: %1.</translation>
+    </message>
+    <message>
+        <source>Restore the network between these hosts; the members rejoin by themselves.</source>
+        <translation>Stellen Sie das Netzwerk zwischen diesen Hosts wieder her; die Mitglieder treten von selbst wieder bei.</translation>
+    </message>
+    <message>
+        <source>Port %1 is blocked from %2 to %3.</source>
+        <translation>Port %1 ist von %2 zu %3 blockiert.</translation>
+    </message>
+    <message>
+        <source>Allow port %1 in the firewalls between these hosts.</source>
+        <translation>Erlauben Sie Port %1 in den Firewalls zwischen diesen Hosts.</translation>
+    </message>
+    <message>
+        <source>The network between %1 and the other hosts is losing packets.</source>
+        <translation>Das Netzwerk zwischen %1 und den anderen Hosts verliert Pakete.</translation>
+    </message>
+    <message>
+        <source>Check the network interface and the switch of %1.</source>
+        <translation>Prüfen Sie die Netzwerkschnittstelle und den Switch von %1.</translation>
+    </message>
+    <message>
+        <source>Deploy again, after correcting the project if the deployment has failed, or repeat the removal if a host was being removed.</source>
+        <translation>Stellen Sie erneut bereit, nach einem Fehlschlag mit korrigiertem Projekt, oder wiederholen Sie das Entfernen, falls gerade ein Host entfernt wurde.</translation>
+    </message>
+    <message>
+        <source>Resume the operation.</source>
+        <translation>Setzen Sie den Vorgang fort.</translation>
+    </message>
+    <message>
+        <source>Complete the migration, or abort it.</source>
+        <translation>Schließen Sie die Migration ab, oder brechen Sie sie ab.</translation>
+    </message>
+    <message>
+        <source>Continue the migration, or abort it.</source>
+        <translation>Setzen Sie die Migration fort, oder brechen Sie sie ab.</translation>
+    </message>
+    <message>
+        <source>Check the source and the leader&apos;s log, and start the migration again only if the slot is lost.</source>
+        <translation>Prüfen Sie die Quelle und das Log des Leaders, und starten Sie die Migration nur neu, wenn der Slot verloren ist.</translation>
+    </message>
+    <message>
+        <source>Wait until the operation has finished, because it can cause this alert.</source>
+        <translation>Warten Sie das Ende des Vorgangs ab, denn er kann diesen Alarm verursachen.</translation>
+    </message>
+    <message>
+        <source>Resume automatic failover.</source>
+        <translation>Setzen Sie das automatische Failover fort.</translation>
+    </message>
+    <message>
+        <source>On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres -m 700 %2.</source>
+        <translation>Hängen Sie auf %1 die Festplatte für dieses Verzeichnis ein, und führen Sie aus: sudo install -d -o postgres -g postgres -m 700 %2.</translation>
+    </message>
+    <message>
+        <source>Fix the error, then resume automatic failover.</source>
+        <translation>Beheben Sie den Fehler, und setzen Sie dann das automatische Failover fort.</translation>
+    </message>
+    <message>
+        <source>Fix the error in the log; Patroni keeps trying to start PostgreSQL.</source>
+        <translation>Beheben Sie den Fehler aus dem Log; Patroni versucht weiter, PostgreSQL zu starten.</translation>
+    </message>
+    <message>
+        <source>Deploy to restore the role&apos;s password, privileges and access rules, unless the error names a limit or the network.</source>
+        <translation>Stellen Sie bereit, um Passwort, Privilegien und Zugriffsregeln der Rolle wiederherzustellen, sofern der Fehler kein Limit und nicht das Netzwerk nennt.</translation>
+    </message>
+    <message>
+        <source>Correct the cause, and repeat the backup.</source>
+        <translation>Beheben Sie die Ursache, und wiederholen Sie das Backup.</translation>
+    </message>
+    <message>
+        <source>If it was renamed or dropped, correct the project; otherwise a deployment creates it empty.</source>
+        <translation>Wurde sie umbenannt oder gelöscht, korrigieren Sie das Projekt; sonst legt eine Bereitstellung sie leer an.</translation>
+    </message>
+    <message>
+        <source>Check Patroni&apos;s log on the leader and on %1; the slot&apos;s database and plugin must exist, and max_replication_slots must have room.</source>
+        <translation>Prüfen Sie das Patroni-Log auf dem Leader und auf %1; Datenbank und Plugin des Slots müssen existieren, und max_replication_slots muss ausreichen.</translation>
+    </message>
+    <message>
+        <source>Take a full backup now.</source>
+        <translation>Erstellen Sie jetzt ein vollständiges Backup.</translation>
+    </message>
+    <message>
+        <source>Take incremental backups, which also shorten a restore; each check covers up to 96 GiB more.</source>
+        <translation>Erstellen Sie inkrementelle Backups, die auch eine Wiederherstellung verkürzen; jede Prüfung erfasst bis zu 96 GiB mehr.</translation>
+    </message>
+    <message>
+        <source>Stop that server, then switch over to start a later timeline.</source>
+        <translation>Stoppen Sie diesen Server, und beginnen Sie dann mit einem Switchover eine spätere Zeitleiste.</translation>
+    </message>
+    <message>
+        <source>Stop that server, then move the history files and directories of timeline %1 and later out of %2 in the repository, and remove those history files from pg_wal on each member.</source>
+        <translation>Stoppen Sie diesen Server, verschieben Sie dann die History-Dateien und Verzeichnisse ab Zeitleiste %1 aus %2 im Repository, und entfernen Sie diese History-Dateien auf jedem Mitglied aus pg_wal.</translation>
+    </message>
+    <message>
+        <source>Use faster disks or a closer repository, or raise the objective: the data files alone take %1.</source>
+        <translation>Verwenden Sie schnellere Festplatten oder ein näheres Repository, oder erhöhen Sie das Ziel: Allein die Datendateien benötigen %1.</translation>
+    </message>
+    <message>
+        <source>Take a backup now; at the recent WAL rate, even hourly backups do not meet the objective.</source>
+        <translation>Erstellen Sie jetzt ein Backup; bei der aktuellen WAL-Rate erreichen selbst stündliche Backups das Ziel nicht.</translation>
+    </message>
+    <message>
+        <source>Take a backup now; at the recent WAL rate, %1: &quot;%2&quot; meets the objective.</source>
+        <translation>Erstellen Sie jetzt ein Backup; bei der aktuellen WAL-Rate erreicht %1: &quot;%2&quot; das Ziel.</translation>
+    </message>
+    <message>
+        <source>Deploy again to stop the conflicting server and disable it at boot; its data is kept.</source>
+        <translation>Stellen Sie erneut bereit, um den störenden Server zu stoppen und beim Systemstart zu deaktivieren; seine Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Deploy again to disable the conflicting server; its data is kept.</source>
+        <translation>Stellen Sie erneut bereit, um den störenden Server zu deaktivieren; seine Daten bleiben erhalten.</translation>
+    </message>
+    <message>
+        <source>Correct the value in the project, then deploy.</source>
+        <translation>Korrigieren Sie den Wert im Projekt, und stellen Sie dann bereit.</translation>
+    </message>
+    <message>
+        <source>Keep clients away from %1, which has old data, and make it the standby site again.</source>
+        <translation>Halten Sie Clients von %1 fern, das alte Daten hat, und machen Sie es wieder zum Standby-Standort.</translation>
+    </message>
+    <message>
+        <source>Check %1, and promote this site only if that one is lost.</source>
+        <translation>Prüfen Sie %1, und befördern Sie diesen Standort nur, wenn jener verloren ist.</translation>
+    </message>
+    <message>
+        <source>Stop the clients of the site that should be the standby, and its members.</source>
+        <translation>Stoppen Sie die Clients und die Mitglieder des Standorts, der Standby sein soll.</translation>
+    </message>
+    <message>
+        <source>Restore the connection to %1, or release this site if you know that nobody has promoted the other.</source>
+        <translation>Stellen Sie die Verbindung zu %1 wieder her, oder geben Sie diesen Standort frei, wenn sicher niemand den anderen befördert hat.</translation>
+    </message>
+    <message>
+        <source>Complete the switch, or cancel it.</source>
+        <translation>Schließen Sie den Wechsel ab, oder brechen Sie ihn ab.</translation>
+    </message>
+    <message>
+        <source>Update both sites.</source>
+        <translation>Aktualisieren Sie beide Standorte.</translation>
+    </message>
+    <message>
+        <source>remove it from postgres.slots and deploy</source>
+        <translation>entfernen Sie ihn aus postgres.slots und stellen Sie bereit</translation>
+    </message>
+    <message>
+        <source>run on %1: SELECT pg_drop_replication_slot(&apos;%2&apos;)</source>
+        <translation>führen Sie auf %1 aus: SELECT pg_drop_replication_slot(&apos;%2&apos;)</translation>
+    </message>
+    <message>
+        <source>Deploy the project to recreate the slot, and reinitialize %1 if it still does not stream.</source>
+        <translation>Stellen Sie das Projekt bereit, um den Slot neu anzulegen, und initialisieren Sie %1 neu, falls es dann noch nicht streamt.</translation>
+    </message>
+    <message>
+        <source>Let the slot’s consumer catch up; Patroni then copies the slot again, which restarts the replica.</source>
+        <translation>Lassen Sie den Konsumenten des Slots aufholen; Patroni kopiert den Slot dann erneut, wobei das Replikat neu startet.</translation>
+    </message>
+    <message>
+        <source>To drop the slot, %1.</source>
+        <translation>Um den Slot zu löschen, %1.</translation>
+    </message>
+    <message>
+        <source>Check that the slot’s consumer is running and keeping up; to drop the slot, %1.</source>
+        <translation>Prüfen Sie, ob der Konsument des Slots läuft und Schritt hält; um den Slot zu löschen, %1.</translation>
+    </message>
+    <message>
+        <source>Fix the host; it does not fence itself, because Patroni could not promote a healthy replica.</source>
+        <translation>Reparieren Sie den Host; er isoliert sich nicht, weil Patroni kein intaktes Replikat befördern könnte.</translation>
+    </message>
+    <message>
+        <source>Look for a common cause, because a member was fenced recently, or power off %1 to force a failover.</source>
+        <translation>Suchen Sie eine gemeinsame Ursache, da kürzlich ein Mitglied isoliert wurde, oder schalten Sie %1 aus, um ein Failover zu erzwingen.</translation>
+    </message>
+    <message>
+        <source>Check the host; if the fault persists, %1 fences itself, and Patroni promotes a replica.</source>
+        <translation>Prüfen Sie den Host; bleibt die Störung, isoliert sich %1, und Patroni befördert ein Replikat.</translation>
+    </message>
+    <message>
+        <source>Fix the host, or power off %1 to force a failover, because self-fencing is off.</source>
+        <translation>Reparieren Sie den Host, oder schalten Sie %1 aus, um ein Failover zu erzwingen, da die Selbstisolierung ausgeschaltet ist.</translation>
+    </message>
+    <message>
+        <source>Check the PostgreSQL log on %1; writes resume when it has replayed all WAL.</source>
+        <translation>Prüfen Sie das PostgreSQL-Log auf %1; Schreibzugriffe sind wieder möglich, wenn es alles WAL wiedergegeben hat.</translation>
+    </message>
+    <message>
+        <source>Stop the member, and repair or replace %1 before you start it again.</source>
+        <translation>Stoppen Sie das Mitglied, und reparieren oder ersetzen Sie %1, bevor Sie es wieder starten.</translation>
+    </message>
+    <message>
+        <source>Fix the host, or reboot it; the member rejoins automatically once its disks respond.</source>
+        <translation>Reparieren Sie den Host, oder starten Sie ihn neu; das Mitglied tritt automatisch wieder bei, sobald seine Festplatten antworten.</translation>
+    </message>
+    <message>
+        <source>Deploy the project, which does not restart PostgreSQL.</source>
+        <translation>Stellen Sie das Projekt bereit; PostgreSQL wird dabei nicht neu gestartet.</translation>
+    </message>
+    <message>
+        <source>Read its log with journalctl -u %1; a deployment starts it if it is stopped.</source>
+        <translation>Lesen Sie ihr Log mit journalctl -u %1; eine Bereitstellung startet sie, falls sie gestoppt ist.</translation>
+    </message>
+    <message>
+        <source>Keep these files; they are archived automatically when the repository responds.</source>
+        <translation>Behalten Sie diese Dateien; sie werden automatisch archiviert, wenn das Repository antwortet.</translation>
+    </message>
+    <message>
+        <source>Run %1 %2 check on %3 to see the error; a deployment installs the program again.</source>
+        <translation>Führen Sie %1 %2 check auf %3 aus, um den Fehler zu sehen; eine Bereitstellung installiert das Programm erneut.</translation>
+    </message>
+    <message>
+        <source>Install what is missing on %1, or set a working value in the project and deploy.</source>
+        <translation>Installieren Sie das Fehlende auf %1, oder setzen Sie im Projekt einen funktionierenden Wert und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>Correct the file on %1, or deploy to write it again.</source>
+        <translation>Korrigieren Sie die Datei auf %1, oder stellen Sie bereit, um sie neu zu schreiben.</translation>
+    </message>
+    <message>
+        <source>Fix the error on %1, and restart no member until then.</source>
+        <translation>Beheben Sie den Fehler auf %1, und starten Sie bis dahin kein Mitglied neu.</translation>
+    </message>
+    <message>
+        <source>Recover the cluster to %1, which was changed with ALTER SYSTEM.</source>
+        <translation>Stellen Sie den Cluster wieder her (%1); der Wert wurde mit ALTER SYSTEM geändert.</translation>
+    </message>
+    <message>
+        <source>Recover the cluster to %1, and correct the project if it has the wrong value.</source>
+        <translation>Stellen Sie den Cluster wieder her (%1), und korrigieren Sie das Projekt, falls es den falschen Wert hat.</translation>
+    </message>
+    <message>
+        <source>End the transaction, or terminate the session.</source>
+        <translation>Beenden Sie die Transaktion oder die Sitzung.</translation>
+    </message>
+    <message>
+        <source>Find and end the blocking transaction.</source>
+        <translation>Suchen und beenden Sie die blockierende Transaktion.</translation>
+    </message>
+    <message>
+        <source>Start the slot&apos;s consumer or end its oldest transaction, or drop the slot if it is unused.</source>
+        <translation>Starten Sie den Konsumenten des Slots oder beenden Sie seine älteste Transaktion, oder löschen Sie den Slot, wenn er ungenutzt ist.</translation>
+    </message>
+    <message>
+        <source>Check the outcome with its transaction manager, then run COMMIT PREPARED %1 or ROLLBACK PREPARED %1 in that database.</source>
+        <translation>Klären Sie das Ergebnis mit dem Transaktionsmanager, und führen Sie dann in dieser Datenbank COMMIT PREPARED %1 oder ROLLBACK PREPARED %1 aus.</translation>
+    </message>
+    <message>
+        <source>Fix the error on %1, or deploy to write the service’s files again, before you restart the service or the host.</source>
+        <translation>Beheben Sie den Fehler auf %1, oder stellen Sie bereit, um die Dateien des Dienstes neu zu schreiben, bevor Sie den Dienst oder den Host neu starten.</translation>
+    </message>
+    <message>
+        <source>Restart the services in a rolling update.</source>
+        <translation>Starten Sie die Dienste mit einem rollierenden Update neu.</translation>
+    </message>
+    <message>
+        <source>Update the remaining hosts.</source>
+        <translation>Aktualisieren Sie die übrigen Hosts.</translation>
+    </message>
+    <message>
+        <source>Deploy again to prepare the watchdog, and restart %1 on the member if this alert remains.</source>
+        <translation>Stellen Sie erneut bereit, um den Watchdog vorzubereiten, und starten Sie %1 auf dem Mitglied neu, falls dieser Alarm bleibt.</translation>
+    </message>
+    <message>
+        <source>Fail over to %1, which has the latest commits of all running members, and reinitialize no member before that.</source>
+        <translation>Führen Sie ein Failover auf %1 aus, das von allen laufenden Mitgliedern die neuesten Commits hat, und initialisieren Sie vorher kein Mitglied neu.</translation>
+    </message>
+    <message>
+        <source>Bring %1 back online; only if that is impossible, fail over to %2 and lose the latest commits.</source>
+        <translation>Nehmen Sie %1 wieder in Betrieb; nur wenn das unmöglich ist, führen Sie ein Failover auf %2 aus und verlieren die neuesten Commits.</translation>
+    </message>
+    <message>
+        <source>Bring %1 back online in case it has newer commits, or fail over to %2; reinitialize no member before that.</source>
+        <translation>Nehmen Sie %1 wieder in Betrieb, falls es neuere Commits hat, oder führen Sie ein Failover auf %2 aus; initialisieren Sie vorher kein Mitglied neu.</translation>
     </message>
 </context>
 <context>
@@ -3660,10 +3804,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>check the current state with %1, and find the cause with %2</source>
         <translation>prüfen Sie den aktuellen Zustand mit %1 und suchen Sie die Ursache mit %2</translation>
-    </message>
-    <message>
-        <source>%1 is running but not streaming; find the cause with %2. If the log repeats &quot;invalid record length&quot;, the member has diverged from the leader, for example after a power failure right after it was initialized. Reinitialize it with %3</source>
-        <translation>%1 läuft, streamt aber nicht; suchen Sie die Ursache mit %2. Wenn das Log wiederholt „invalid record length“ meldet, ist das Mitglied vom Leader divergiert, zum Beispiel durch einen Stromausfall direkt nach seiner Initialisierung. Initialisieren Sie es neu mit %3</translation>
     </message>
     <message>
         <source>could not write event history file %1: %2</source>
@@ -3882,22 +4022,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>wartet auf Health-Checks</translation>
     </message>
     <message>
-        <source>On %1, attach the disk if it is missing, and run: sudo mount %2. Then run %3.</source>
-        <translation>Schließen Sie auf %1 die Festplatte an, falls sie fehlt, und führen Sie aus: sudo mount %2. Führen Sie dann %3 aus.</translation>
-    </message>
-    <message>
-        <source>On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run %3.</source>
-        <translation>Tragen Sie auf %1 die Festplatte in /etc/fstab ein und führen Sie aus: sudo mount %2. Führen Sie dann %3 aus.</translation>
-    </message>
-    <message>
-        <source>Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL again. Do not delete files in pg_wal.</source>
-        <translation>Geben Sie auf %1 Speicherplatz in %2 frei oder vergrößern Sie die Festplatte; Patroni startet PostgreSQL dann wieder. Löschen Sie keine Dateien in pg_wal.</translation>
-    </message>
-    <message>
-        <source>To resume writes sooner, fail over to %1, which has free space: %2. Commits that %1 has not received are lost.</source>
-        <translation>Um früher wieder schreiben zu können, führen Sie ein Failover auf %1 durch, wo Speicherplatz frei ist: %2. Commits, die %1 nicht empfangen hat, gehen verloren.</translation>
-    </message>
-    <message>
         <source>WAL replay</source>
         <translation>WAL-Wiedergabe</translation>
     </message>
@@ -3964,18 +4088,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Take a full backup now, then run the restore test again.</source>
         <translation>Erstellen Sie jetzt ein vollständiges Backup und wiederholen Sie dann den Wiederherstellungstest.</translation>
-    </message>
-    <message>
-        <source>Take a full backup now. The test fails until the damaged files have expired.</source>
-        <translation>Erstellen Sie jetzt ein vollständiges Backup. Der Test schlägt fehl, bis die Aufbewahrung der beschädigten Dateien abgelaufen ist.</translation>
-    </message>
-    <message>
-        <source>Check the same objects on the leader. If they are intact there, take a full backup and run the restore test again.</source>
-        <translation>Prüfen Sie dieselben Objekte auf dem Leader. Wenn sie dort intakt sind, erstellen Sie ein vollständiges Backup und wiederholen Sie den Wiederherstellungstest.</translation>
-    </message>
-    <message>
-        <source>Check the data, or correct backup.test.sql and deploy. Then run the restore test again.</source>
-        <translation>Prüfen Sie die Daten, oder korrigieren Sie backup.test.sql und stellen Sie bereit. Wiederholen Sie dann den Wiederherstellungstest.</translation>
     </message>
     <message>
         <source>Free or add disk space on one member, then run the restore test again.</source>
@@ -4448,6 +4560,38 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>all roles</source>
         <translation>alle Rollen</translation>
+    </message>
+    <message>
+        <source>%1 is running but not streaming; find the cause with %2. Only if it connects to the leader and its log still repeats &quot;invalid record length&quot;, it has diverged; then reinitialize it with %3</source>
+        <translation>%1 läuft, streamt aber nicht; suchen Sie die Ursache mit %2. Nur wenn es den Leader erreicht und sein Log weiter &quot;invalid record length&quot; wiederholt, ist es divergiert; initialisieren Sie es dann mit %3 neu</translation>
+    </message>
+    <message>
+        <source>On %1, attach the disk if it is missing and run sudo mount %2, then recover the cluster.</source>
+        <translation>Schließen Sie auf %1 die Festplatte an, falls sie fehlt, führen Sie sudo mount %2 aus, und stellen Sie dann den Cluster wieder her.</translation>
+    </message>
+    <message>
+        <source>On %1, add the disk to /etc/fstab and run sudo mount %2, then recover the cluster.</source>
+        <translation>Tragen Sie auf %1 die Festplatte in /etc/fstab ein, führen Sie sudo mount %2 aus, und stellen Sie dann den Cluster wieder her.</translation>
+    </message>
+    <message>
+        <source>Free space in %2 on %1 without deleting files in pg_wal, or enlarge the disk; Patroni then starts PostgreSQL again.</source>
+        <translation>Geben Sie in %2 auf %1 Speicherplatz frei, ohne Dateien in pg_wal zu löschen, oder vergrößern Sie die Festplatte; Patroni startet PostgreSQL dann wieder.</translation>
+    </message>
+    <message>
+        <source>Free space in %2 on %1 without deleting files in pg_wal, or fail over to %3 and lose the commits that it has not received.</source>
+        <translation>Geben Sie in %2 auf %1 Speicherplatz frei, ohne Dateien in pg_wal zu löschen, oder führen Sie ein Failover auf %3 aus und verlieren Sie die Commits, die es nicht empfangen hat.</translation>
+    </message>
+    <message>
+        <source>Take a full backup now; the test fails until the damaged files have expired.</source>
+        <translation>Erstellen Sie jetzt ein vollständiges Backup; der Test schlägt fehl, bis die beschädigten Dateien abgelaufen sind.</translation>
+    </message>
+    <message>
+        <source>Check the same objects on the leader; if they are intact there, take a full backup and run the restore test again.</source>
+        <translation>Prüfen Sie dieselben Objekte auf dem Leader; sind sie dort intakt, erstellen Sie ein vollständiges Backup und wiederholen Sie den Wiederherstellungstest.</translation>
+    </message>
+    <message>
+        <source>Check the data, or correct backup.test.sql and deploy, then run the restore test again.</source>
+        <translation>Prüfen Sie die Daten, oder korrigieren Sie backup.test.sql und stellen Sie bereit, und wiederholen Sie dann den Wiederherstellungstest.</translation>
     </message>
 </context>
 <context>
@@ -6600,6 +6744,34 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>resolved</source>
         <translation>behoben</translation>
     </message>
+    <message>
+        <source>Members changed their state.</source>
+        <translation>Mitglieder haben ihren Zustand geändert.</translation>
+    </message>
+    <message>
+        <source>no leader (was %1)</source>
+        <translation>kein Leader (zuvor %1)</translation>
+    </message>
+    <message>
+        <source>%1 is the leader</source>
+        <translation>%1 ist der Leader</translation>
+    </message>
+    <message>
+        <source>%1 → %2</source>
+        <translation>%1 → %2</translation>
+    </message>
+    <message>
+        <source>%1: %2</source>
+        <translation>%1: %2</translation>
+    </message>
+    <message>
+        <source>paused</source>
+        <translation>pausiert</translation>
+    </message>
+    <message>
+        <source>resumed</source>
+        <translation>fortgesetzt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ExpectedFailover</name>
@@ -6819,10 +6991,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Auf %1 fehlt die Locale %2, die von %3 verwendet wird.</translation>
     </message>
     <message>
-        <source>Install or generate the locale on %1. If PostgreSQL is running there, restart it.</source>
-        <translation>Installieren oder generieren Sie die Locale auf %1. Wenn PostgreSQL dort läuft, starten Sie es neu.</translation>
-    </message>
-    <message>
         <source>%1 is missing text search file %2, which %3 uses.</source>
         <translation>Auf %1 fehlt die Textsuchedatei %2, die von %3 verwendet wird.</translation>
     </message>
@@ -6867,14 +7035,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Kopieren Sie die Werte für %1 von %2 an das Ende von postgresql.base.conf im Datenverzeichnis von %3 und laden Sie dieses Mitglied neu.</translation>
     </message>
     <message>
-        <source>The leader %1 discards WAL instead of archiving it; %2 is set up to archive.</source>
-        <translation>Der Leader %1 verwirft WAL, statt es zu archivieren; auf %2 ist die Archivierung eingerichtet.</translation>
-    </message>
-    <message>
-        <source>Then take a new base backup, because the archive has a gap.</source>
-        <translation>Erstellen Sie dann eine neue Basissicherung, da das Archiv eine Lücke hat.</translation>
-    </message>
-    <message>
         <source>If promoted, %1 would discard WAL instead of archiving it as %2 does.</source>
         <translation>Nach einer Beförderung würde %1 WAL verwerfen, statt es wie %2 zu archivieren.</translation>
     </message>
@@ -6909,10 +7069,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Reading the databases on %1 failed or timed out, so the member comparison is incomplete.</source>
         <translation>Einige Datenbanken auf %1 konnten nicht oder nicht rechtzeitig gelesen werden, daher ist der Vergleich der Mitglieder unvollständig.</translation>
-    </message>
-    <message>
-        <source>Check that the user postgres can connect to every database on %1. If the host is busy, try again later.</source>
-        <translation>Prüfen Sie, ob sich der Benutzer postgres mit jeder Datenbank auf %1 verbinden kann. Wenn der Host ausgelastet ist, versuchen Sie es später erneut.</translation>
     </message>
     <message>
         <source>%1 and %2 more</source>
@@ -6955,8 +7111,20 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Konsumenten können %1 nicht verwenden, weil output_plugin_libraries auf %2 das Plugin %3 nicht enthält.</translation>
     </message>
     <message>
-        <source>Deploy to add the plugin. If the project sets that parameter, add it there first.</source>
-        <translation>Eine Bereitstellung fügt das Plugin hinzu. Falls das Projekt diesen Parameter setzt, ergänzen Sie es zuerst dort.</translation>
+        <source>Install or generate the locale on %1, and restart PostgreSQL if it is running there.</source>
+        <translation>Installieren oder erzeugen Sie die Locale auf %1, und starten Sie PostgreSQL neu, falls es dort läuft.</translation>
+    </message>
+    <message>
+        <source>Deploy to add the plugin, after adding it to the project if that sets the parameter.</source>
+        <translation>Stellen Sie bereit, um das Plugin hinzuzufügen; setzt das Projekt den Parameter, tragen Sie es zuerst dort ein.</translation>
+    </message>
+    <message>
+        <source>The leader %1 discards WAL instead of archiving it, so the archive needs a new base backup; %2 is set up to archive.</source>
+        <translation>Der Leader %1 verwirft WAL, statt es zu archivieren, daher braucht das Archiv ein neues Basisbackup; %2 ist zum Archivieren eingerichtet.</translation>
+    </message>
+    <message>
+        <source>Check that the user postgres can connect to every database on %1; if the host is busy, try again later.</source>
+        <translation>Prüfen Sie, ob sich der Benutzer postgres auf %1 mit jeder Datenbank verbinden kann; ist der Host ausgelastet, versuchen Sie es später erneut.</translation>
     </message>
 </context>
 <context>
@@ -7000,10 +7168,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>none found</source>
         <translation>keine gefunden</translation>
-    </message>
-    <message>
-        <source>timeline %1 ended: %2</source>
-        <translation>Zeitleiste %1 endete: %2</translation>
     </message>
     <message>
         <source>a timeline was skipped, and another leader may have committed on it</source>
@@ -8297,6 +8461,129 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Enter the keys below.</source>
         <translation>Geben Sie die Schlüssel unten ein.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Incident</name>
+    <message>
+        <source>%1 lost power or crashed.</source>
+        <translation>%1 hatte einen Stromausfall oder ist abgestürzt.</translation>
+    </message>
+    <message>
+        <source>%1 was shut down or rebooted.</source>
+        <translation>%1 wurde heruntergefahren oder neu gestartet.</translation>
+    </message>
+    <message>
+        <source>%1 restarted; cause unknown, because it keeps no journal across boots.</source>
+        <translation>%1 wurde neu gestartet; die Ursache ist unbekannt, weil der Host kein Journal über Systemstarts hinweg behält.</translation>
+    </message>
+    <message>
+        <source>%1 fenced itself, because its disk did not complete writes.</source>
+        <translation>%1 hat sich isoliert, weil seine Festplatte Schreibvorgänge nicht abschloss.</translation>
+    </message>
+    <message>
+        <source>%1 fenced itself, because PostgreSQL did not respond.</source>
+        <translation>%1 hat sich isoliert, weil PostgreSQL nicht antwortete.</translation>
+    </message>
+    <message>
+        <source>A disk of %1 was full.</source>
+        <translation>Eine Festplatte von %1 war voll.</translation>
+    </message>
+    <message>
+        <source>A disk of %1 failed.</source>
+        <translation>Eine Festplatte von %1 ist ausgefallen.</translation>
+    </message>
+    <message>
+        <source>Switchover from %1.</source>
+        <translation>Switchover von %1.</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 was stopped.</source>
+        <translation>Patroni auf %1 wurde gestoppt.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 crashed.</source>
+        <translation>PostgreSQL auf %1 ist abgestürzt.</translation>
+    </message>
+    <message>
+        <source>%1 lost its connection to etcd.</source>
+        <translation>%1 hat die Verbindung zu etcd verloren.</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 crashed or was killed.</source>
+        <translation>Patroni auf %1 ist abgestürzt oder wurde abgebrochen.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 was restarted.</source>
+        <translation>PostgreSQL auf %1 wurde neu gestartet.</translation>
+    </message>
+    <message>
+        <source>%1 stopped being the leader; cause unknown.</source>
+        <translation>%1 hat die Leader-Rolle verloren; Ursache unbekannt.</translation>
+    </message>
+    <message>
+        <source>The cluster was restored from a backup; changes after the recovery target were discarded.</source>
+        <translation>Der Cluster wurde aus einem Backup wiederhergestellt; Änderungen nach dem Wiederherstellungsziel wurden verworfen.</translation>
+    </message>
+    <message>
+        <source>A member was promoted; cause unknown.</source>
+        <translation>Ein Mitglied wurde befördert; Ursache unbekannt.</translation>
+    </message>
+    <message>
+        <source>A load balancer found no leader; cause unknown.</source>
+        <translation>Ein Load-Balancer fand keinen Leader; Ursache unbekannt.</translation>
+    </message>
+    <message>
+        <source>Also on %1.</source>
+        <translation>Auch auf %1.</translation>
+    </message>
+    <message>
+        <source>%1 became the leader; the duration is unknown.</source>
+        <translation>%1 wurde Leader; die Dauer ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>The duration is unknown.</source>
+        <translation>Die Dauer ist unbekannt.</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>etwa %1</translation>
+    </message>
+    <message>
+        <source>%1 became the leader after %2.</source>
+        <translation>%1 wurde nach %2 Leader.</translation>
+    </message>
+    <message>
+        <source>Writes resumed after %1.</source>
+        <translation>Schreibzugriffe waren nach %1 wieder möglich.</translation>
+    </message>
+    <message>
+        <source>Back after %1.</source>
+        <translation>Nach %1 wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>About %1</source>
+        <translation>Etwa %1</translation>
+    </message>
+    <message>
+        <source>during the operation: %1</source>
+        <translation>während des Vorgangs: %1</translation>
+    </message>
+    <message>
+        <source>Cluster %1: %2</source>
+        <translation>Cluster %1: %2</translation>
+    </message>
+    <message>
+        <source>Start (estimated): %1</source>
+        <translation>Beginn (geschätzt): %1</translation>
+    </message>
+    <message>
+        <source>Start: %1</source>
+        <translation>Beginn: %1</translation>
+    </message>
+    <message>
+        <source>End: %1</source>
+        <translation>Ende: %1</translation>
     </message>
 </context>
 <context>
@@ -10953,10 +11240,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 startet nicht, und die auf %2 ausstehenden Einstellungen können die Ursache sein.</translation>
     </message>
     <message>
-        <source>Do nothing about this yet. First resolve: %1</source>
-        <translation>Unternehmen Sie hier noch nichts. Beheben Sie zuerst: %1</translation>
-    </message>
-    <message>
         <source>%1 is shut down cleanly.</source>
         <translation>%1 wird sauber heruntergefahren.</translation>
     </message>
@@ -10979,6 +11262,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>These unlogged tables and sequences are empty afterward: %1.</source>
         <translation>Diese ungeloggten Tabellen und Sequenzen sind danach leer: %1.</translation>
+    </message>
+    <message>
+        <source>First resolve this: %1</source>
+        <translation>Beheben Sie zuerst dies: %1</translation>
     </message>
 </context>
 <context>
@@ -14133,6 +14420,30 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Give role %1 what Patroni needs</source>
         <translation>Der Rolle %1 geben, was Patroni benötigt</translation>
     </message>
+    <message>
+        <source>could not read Patroni&apos;s dynamic configuration on %1</source>
+        <translation>Patronis dynamische Konfiguration auf %1 konnte nicht gelesen werden</translation>
+    </message>
+    <message>
+        <source>check etcd and Patroni with %1, then try again</source>
+        <translation>prüfen Sie etcd und Patroni mit %1, und versuchen Sie es dann erneut</translation>
+    </message>
+    <message>
+        <source>leaves the locale and the data checksums as they are, because only a new cluster takes them from the project</source>
+        <translation>lässt Locale und Datenprüfsummen unverändert, weil nur ein neuer Cluster sie aus dem Projekt übernimmt</translation>
+    </message>
+    <message>
+        <source>to change them, deploy a new cluster and move the databases with %1</source>
+        <translation>um sie zu ändern, stellen Sie einen neuen Cluster bereit und verschieben Sie die Datenbanken mit %1</translation>
+    </message>
+    <message>
+        <source>could not read the backups in %1: %2</source>
+        <translation>die Backups in %1 konnten nicht gelesen werden: %2</translation>
+    </message>
+    <message>
+        <source>test the connection to the repository with %1, then try again</source>
+        <translation>testen Sie die Verbindung zum Repository mit %1, und versuchen Sie es dann erneut</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -14747,10 +15058,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>PgBouncer kann die Regel „%1“ nicht durchsetzen, weil der Pooler %2 nicht unterstützt</translation>
     </message>
     <message>
-        <source>%1 Alternatively, set pooler.enabled to false.</source>
-        <translation>%1 Setzen Sie alternativ pooler.enabled auf false.</translation>
-    </message>
-    <message>
         <source>Use the connection type host, hostssl or hostnossl.</source>
         <translation>Verwenden Sie den Verbindungstyp host, hostssl oder hostnossl.</translation>
     </message>
@@ -14765,6 +15072,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Use scram-sha-256 without options, or limit the rule to addresses outside postgres.client_networks and the cluster&apos;s hosts.</source>
         <translation>Verwenden Sie scram-sha-256 ohne Optionen oder beschränken Sie die Regel auf Adressen, die weder zu postgres.client_networks noch zu den Hosts des Clusters gehören.</translation>
+    </message>
+    <message>
+        <source>%1 Alternatively, turn off pooler.enabled.</source>
+        <translation>%1 Alternativ schalten Sie pooler.enabled aus.</translation>
     </message>
 </context>
 <context>
@@ -17928,10 +18239,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>die Einstellung wird erst nach einem Neustart wirksam</translation>
     </message>
     <message>
-        <source>Patroni did not pass the value to PostgreSQL as written</source>
-        <translation>Patroni hat den Wert nicht wie angegeben an PostgreSQL übergeben</translation>
-    </message>
-    <message>
         <source>%1 is set to %2 on this member only</source>
         <translation>%1 ist nur auf diesem Mitglied auf %2 gesetzt</translation>
     </message>
@@ -17942,6 +18249,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>set with ALTER SYSTEM on this member; the value will not apply after a leader change</source>
         <translation>auf diesem Mitglied mit ALTER SYSTEM gesetzt; nach einem Leader-Wechsel gilt der Wert nicht mehr</translation>
+    </message>
+    <message>
+        <source>Patroni or PostgreSQL has rejected the value</source>
+        <translation>Patroni oder PostgreSQL hat den Wert abgelehnt</translation>
     </message>
 </context>
 <context>
@@ -18344,6 +18655,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Restore point</source>
         <translation>Restore-Punkt</translation>
+    </message>
+    <message>
+        <source>Test restore</source>
+        <translation>Wiederherstellung testen</translation>
+    </message>
+    <message>
+        <source>Run %1.</source>
+        <translation>Führen Sie %1 aus.</translation>
     </message>
 </context>
 <context>
@@ -20087,10 +20406,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Cluster %1 hat keinen Monitor-Host oder keinen Empfänger für Alarme</translation>
     </message>
     <message>
-        <source>Set monitoring.prometheus to true, and add a receiver.</source>
-        <translation>Setzen Sie monitoring.prometheus auf true und fügen Sie einen Empfänger hinzu.</translation>
-    </message>
-    <message>
         <source>the %1 is missing</source>
         <translation>%1 fehlt</translation>
     </message>
@@ -20131,10 +20446,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>der SMTP-Server erfordert TLS</translation>
     </message>
     <message>
-        <source>Set monitoring.email.tls to true.</source>
-        <translation>Setzen Sie monitoring.email.tls auf true.</translation>
-    </message>
-    <message>
         <source>the SMTP server rejected the login</source>
         <translation>der SMTP-Server hat die Anmeldung abgelehnt</translation>
     </message>
@@ -20145,10 +20456,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>the SMTP server does not offer STARTTLS</source>
         <translation>der SMTP-Server bietet kein STARTTLS an</translation>
-    </message>
-    <message>
-        <source>Use port 587 or 465. For a relay without TLS and login, set monitoring.email.tls to false.</source>
-        <translation>Verwenden Sie Port 587 oder 465. Setzen Sie für ein Relay ohne TLS und Anmeldung monitoring.email.tls auf false.</translation>
     </message>
     <message>
         <source>the SMTP server rejected the message</source>
@@ -22846,6 +23153,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Find the cause with %1, and create the point again.</source>
         <translation>Suchen Sie die Ursache mit %1, und legen Sie den Punkt erneut an.</translation>
     </message>
+    <message>
+        <source>Turn on monitoring.prometheus, and add a receiver.</source>
+        <translation>Schalten Sie monitoring.prometheus ein, und fügen Sie einen Empfänger hinzu.</translation>
+    </message>
+    <message>
+        <source>Turn on monitoring.email.tls.</source>
+        <translation>Schalten Sie monitoring.email.tls ein.</translation>
+    </message>
+    <message>
+        <source>Use port 587 or 465. For a relay without TLS and login, turn off monitoring.email.tls.</source>
+        <translation>Verwenden Sie Port 587 oder 465. Schalten Sie für ein Relay ohne TLS und Anmeldung monitoring.email.tls aus.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -24330,10 +24649,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>es sind Alarmempfänger konfiguriert, aber es wird kein Prometheus bereitgestellt, das sie benachrichtigt</translation>
     </message>
     <message>
-        <source>Set monitoring.prometheus to true, or remove the receivers.</source>
-        <translation>Setzen Sie monitoring.prometheus auf true oder entfernen Sie die Empfänger.</translation>
-    </message>
-    <message>
         <source>monitoring host &quot;%1&quot; is not a host of the project</source>
         <translation>Monitoring-Host „%1“ ist kein Host des Projekts</translation>
     </message>
@@ -24434,10 +24749,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>der Datenbankname „%1“ ist für den Pooler reserviert</translation>
     </message>
     <message>
-        <source>Choose another name, or set pooler.enabled to false.</source>
-        <translation>Wählen Sie einen anderen Namen oder setzen Sie pooler.enabled auf false.</translation>
-    </message>
-    <message>
         <source>database %1 belongs to the superuser, which cannot log in through the pooler</source>
         <translation>Datenbank %1 gehört dem Superuser, der sich nicht über den Pooler anmelden kann</translation>
     </message>
@@ -24450,16 +24761,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>der Pooler ist für einen Cluster, den ein anderes Werkzeug bereitgestellt hat, nicht verfügbar</translation>
     </message>
     <message>
-        <source>Adopt the cluster first, or set pooler.enabled to false.</source>
-        <translation>Übernehmen Sie zuerst den Cluster oder setzen Sie pooler.enabled auf false.</translation>
-    </message>
-    <message>
         <source>the pooler requires a load balancer</source>
         <translation>der Pooler erfordert einen Load-Balancer</translation>
-    </message>
-    <message>
-        <source>Give a host the role haproxy, or set pooler.enabled to false.</source>
-        <translation>Weisen Sie einem Host die Rolle haproxy zu oder setzen Sie pooler.enabled auf false.</translation>
     </message>
     <message>
         <source>%1 is not a valid VRRP router id</source>
@@ -24853,6 +25156,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 may be a secret: everybody can read it who has the project file or its history, or who can reach etcd or Patroni&apos;s REST API, which needs no login</source>
         <translation>%1 kann ein Secret sein: Lesen kann es jeder, der die Projektdatei oder ihre Historie hat oder etcd oder Patronis REST-API erreicht, die keine Anmeldung verlangt</translation>
     </message>
+    <message>
+        <source>Turn on monitoring.prometheus, or remove the receivers.</source>
+        <translation>Schalten Sie monitoring.prometheus ein, oder entfernen Sie die Empfänger.</translation>
+    </message>
+    <message>
+        <source>Choose another name, or turn off pooler.enabled.</source>
+        <translation>Wählen Sie einen anderen Namen, oder schalten Sie pooler.enabled aus.</translation>
+    </message>
+    <message>
+        <source>Adopt the cluster first, or turn off pooler.enabled.</source>
+        <translation>Übernehmen Sie zuerst den Cluster, oder schalten Sie pooler.enabled aus.</translation>
+    </message>
+    <message>
+        <source>Give a host the role haproxy, or turn off pooler.enabled.</source>
+        <translation>Geben Sie einem Host die Rolle haproxy, oder schalten Sie pooler.enabled aus.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -25087,6 +25406,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 of %L2 queries since pg_stat_statements was last reset, without those of Howdah and Patroni</source>
         <translation>%1 von %L2 Anfragen seit dem letzten Zurücksetzen von pg_stat_statements, ohne die von Howdah und Patroni</translation>
+    </message>
+    <message>
+        <source>Leader (%1)</source>
+        <translation>Leader (%1)</translation>
+    </message>
+    <message>
+        <source>Leader (none at present)</source>
+        <translation>Leader (derzeit keiner)</translation>
     </message>
 </context>
 <context>
@@ -26560,30 +26887,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::ClusterLog</name>
+    <name>howdah::ui::ClusterMonitor</name>
     <message>
-        <source>no leader (was %1)</source>
-        <translation>kein Leader (zuvor %1)</translation>
-    </message>
-    <message>
-        <source>%1 → %2</source>
-        <translation>%1 → %2</translation>
-    </message>
-    <message>
-        <source>%1 is the leader</source>
-        <translation>%1 ist der Leader</translation>
-    </message>
-    <message>
-        <source>%1: %2</source>
-        <translation>%1: %2</translation>
-    </message>
-    <message>
-        <source>paused</source>
-        <translation>pausiert</translation>
-    </message>
-    <message>
-        <source>resumed</source>
-        <translation>fortgesetzt</translation>
+        <source>its last poll has not returned</source>
+        <translation>seine letzte Abfrage ist nicht zurückgekehrt</translation>
     </message>
 </context>
 <context>
@@ -26795,10 +27102,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Im Failsafe-Modus behält der Leader seine Rolle, solange er alle Mitglieder erreicht. Ein Failover ist nicht möglich. Starten Sie etcd auf den Hosts, auf denen es nicht läuft.</translation>
     </message>
     <message>
-        <source>The leader becomes read-only when ttl (%1 s) expires. Start etcd on the hosts where it is down; no other action is needed.</source>
-        <translation>Der Leader wird schreibgeschützt, wenn ttl (%1 s) abläuft. Starten Sie etcd auf den Hosts, auf denen es nicht läuft; weitere Maßnahmen sind nicht nötig.</translation>
-    </message>
-    <message>
         <source>has quorum; other members are unreachable from this computer</source>
         <translation>hat Quorum; andere Mitglieder sind von diesem Computer aus nicht erreichbar</translation>
     </message>
@@ -26996,6 +27299,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Second primary</source>
         <translation>Zweiter Primärserver</translation>
+    </message>
+    <message>
+        <source>it has not confirmed that it is a replica</source>
+        <translation>es hat nicht bestätigt, dass es ein Replikat ist</translation>
+    </message>
+    <message>
+        <source>leader unknown</source>
+        <translation>Leader unbekannt</translation>
+    </message>
+    <message>
+        <source>has quorum; not every member was checked</source>
+        <translation>hat Quorum; nicht jedes Mitglied wurde geprüft</translation>
+    </message>
+    <message>
+        <source>The leader becomes read-only within %1 s. Start etcd on the hosts where it is down; no other action is needed.</source>
+        <translation>Der Leader wird innerhalb von %1 s schreibgeschützt. Starten Sie etcd auf den Hosts, auf denen es ausgefallen ist; mehr ist nicht nötig.</translation>
     </message>
 </context>
 <context>
@@ -28378,7 +28697,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::EventModel</name>
+    <name>howdah::ui::EventText</name>
     <message>
         <source>Leader</source>
         <translation>Leader</translation>
@@ -28392,6 +28711,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Backups</translation>
     </message>
     <message>
+        <source>Restorable</source>
+        <translation>Wiederherstellbar</translation>
+    </message>
+    <message>
         <source>Monitored</source>
         <translation>Überwacht</translation>
     </message>
@@ -28399,9 +28722,44 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1, for %2</source>
         <translation>%1, Dauer %2</translation>
     </message>
+</context>
+<context>
+    <name>howdah::ui::EventsTab</name>
+    <message>
+        <source>Incident</source>
+        <translation>Vorfall</translation>
+    </message>
+    <message>
+        <source>Operation</source>
+        <translation>Vorgang</translation>
+    </message>
+    <message>
+        <source>Problem</source>
+        <translation>Problem</translation>
+    </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
+    <message>
+        <source>%1 (estimated)</source>
+        <translation>%1 (geschätzt)</translation>
+    </message>
+    <message>
+        <source>&amp;Logs of that moment</source>
+        <translation>&amp;Logs dieses Zeitpunkts</translation>
+    </message>
+    <message>
+        <source>Cop&amp;y report</source>
+        <translation>Bericht &amp;kopieren</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
     <message>
         <source>Time</source>
-        <translation>Zeit</translation>
+        <translation>Zeitpunkt</translation>
     </message>
     <message>
         <source>Category</source>
@@ -28412,12 +28770,56 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Ereignis</translation>
     </message>
     <message>
-        <source>Detail</source>
-        <translation>Detail</translation>
+        <source>Filter events</source>
+        <translation>Ereignisse filtern</translation>
     </message>
     <message>
-        <source>Restorable</source>
-        <translation>Wiederherstellbar</translation>
+        <source>All categories</source>
+        <translation>Alle Kategorien</translation>
+    </message>
+    <message>
+        <source>Last 24 hours</source>
+        <translation>Letzte 24 Stunden</translation>
+    </message>
+    <message>
+        <source>Last 7 days</source>
+        <translation>Letzte 7 Tage</translation>
+    </message>
+    <message>
+        <source>Last 30 days</source>
+        <translation>Letzte 30 Tage</translation>
+    </message>
+    <message>
+        <source>Time range</source>
+        <translation>Zeitraum</translation>
+    </message>
+    <message>
+        <source>Deployments…</source>
+        <translation>Bereitstellungen…</translation>
+    </message>
+    <message>
+        <source>Show what each deployment changed, or revert it</source>
+        <translation>Zeigt, was jede Bereitstellung geändert hat, oder nimmt sie zurück</translation>
+    </message>
+    <message>
+        <source>E&amp;xport…</source>
+        <translation>E&amp;xportieren…</translation>
+    </message>
+    <message>
+        <source>No events found.</source>
+        <translation>Keine Ereignisse gefunden.</translation>
+    </message>
+    <message>
+        <source>Export events</source>
+        <translation>Ereignisse exportieren</translation>
+    </message>
+    <message>
+        <source>Text (*.txt)</source>
+        <translation>Text (*.txt)</translation>
+    </message>
+    <message>
+        <source>saved to %1</source>
+        <translation>in %1 gespeichert</translation>
     </message>
 </context>
 <context>
@@ -29905,10 +30307,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::LeaderNews</name>
     <message>
-        <source>The leader changed from %2 to %1 at %3.</source>
-        <translation>Der Leader hat um %3 von %2 zu %1 gewechselt.</translation>
-    </message>
-    <message>
         <source>%1 was a synchronous replica, so it has every synchronous commit.</source>
         <translation>%1 war ein synchrones Replikat und hat daher jeden synchronen Commit.</translation>
     </message>
@@ -29927,10 +30325,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 is back, but is not a healthy replica yet.</source>
         <translation>%1 ist zurück, aber noch kein intaktes Replikat.</translation>
-    </message>
-    <message>
-        <source>Committed transactions were lost; Events lists them.</source>
-        <translation>Committete Transaktionen sind verloren gegangen; „Ereignisse“ listet sie auf.</translation>
     </message>
     <message>
         <source>PostgreSQL on %1 is stopped. Resume automatic failover before you start it.</source>
@@ -31397,6 +31791,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Stop %1…</source>
         <translation>%1 stoppen…</translation>
     </message>
+    <message>
+        <source>Leader unknown</source>
+        <translation>Leader unbekannt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorFindings</name>
@@ -31440,10 +31838,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 von %2 Hosts antworten</translation>
     </message>
     <message>
-        <source>Alerts and events</source>
-        <translation>Alarme und Ereignisse</translation>
-    </message>
-    <message>
         <source>More actions</source>
         <translation>Weitere Aktionen</translation>
     </message>
@@ -31454,6 +31848,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>not monitored since %1</source>
         <translation>seit %1 nicht überwacht</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
     </message>
 </context>
 <context>
@@ -31477,6 +31875,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Logs</source>
         <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
     </message>
 </context>
 <context>
@@ -32138,6 +32540,33 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::NewsBar</name>
+    <message>
+        <source>Show events</source>
+        <translation>Ereignisse anzeigen</translation>
+    </message>
+    <message>
+        <source>Data lost</source>
+        <translation>Datenverlust</translation>
+    </message>
+    <message>
+        <source>Since you last looked</source>
+        <translation>Seit Ihrem letzten Besuch</translation>
+    </message>
+    <message>
+        <source>Acknowledge</source>
+        <translation>Bestätigen</translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation>Ausblenden</translation>
+    </message>
+    <message>
+        <source>%1 Earlier incidents: %2.</source>
+        <translation>%1 Frühere Vorfälle: %2.</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::NoticeArea</name>
     <message>
         <source>Close</source>
@@ -32431,6 +32860,10 @@ Nicht enthalten: %3.</translation>
         <source>A change requires</source>
         <translation>Änderung erfordert</translation>
     </message>
+    <message>
+        <source>automatic</source>
+        <translation>automatisch</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ParametersPage</name>
@@ -32495,6 +32928,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>History…</source>
         <translation>Verlauf…</translation>
+    </message>
+    <message>
+        <source>automatic values follow the size of the hosts</source>
+        <translation>automatische Werte richten sich nach der Größe der Hosts</translation>
     </message>
 </context>
 <context>
@@ -37813,10 +38250,6 @@ Nicht enthalten: %2.</translation>
 <context>
     <name>howdah::ui::WatchPanel</name>
     <message>
-        <source>Fail over…</source>
-        <translation>Failover ausführen…</translation>
-    </message>
-    <message>
         <source>Resume failover…</source>
         <translation>Failover fortsetzen…</translation>
     </message>
@@ -37857,64 +38290,12 @@ Nicht enthalten: %2.</translation>
         <translation>&amp;Kopieren</translation>
     </message>
     <message>
-        <source>E&amp;xport…</source>
-        <translation>E&amp;xportieren…</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
-    </message>
-    <message>
-        <source>&amp;Alerts</source>
-        <translation>Ala&amp;rme</translation>
-    </message>
-    <message>
-        <source>Last 6 hours</source>
-        <translation>Letzte 6 Stunden</translation>
-    </message>
-    <message>
-        <source>Last 24 hours</source>
-        <translation>Letzte 24 Stunden</translation>
-    </message>
-    <message>
-        <source>Last 7 days</source>
-        <translation>Letzte 7 Tage</translation>
-    </message>
-    <message>
-        <source>Last 30 days</source>
-        <translation>Letzte 30 Tage</translation>
-    </message>
-    <message>
-        <source>Time range</source>
-        <translation>Zeitraum</translation>
-    </message>
-    <message>
         <source>No action available</source>
         <translation>Keine Aktion verfügbar</translation>
     </message>
     <message>
-        <source>Export events</source>
-        <translation>Ereignisse exportieren</translation>
-    </message>
-    <message>
-        <source>Text (*.txt)</source>
-        <translation>Text (*.txt)</translation>
-    </message>
-    <message>
-        <source>saved to %1</source>
-        <translation>in %1 gespeichert</translation>
-    </message>
-    <message>
-        <source>Eve&amp;nts</source>
-        <translation>&amp;Ereignisse</translation>
-    </message>
-    <message>
         <source>Go to Review</source>
         <translation>Zu „Überprüfen“</translation>
-    </message>
-    <message>
-        <source>Last hour</source>
-        <translation>Letzte Stunde</translation>
     </message>
     <message>
         <source>No data yet.</source>
@@ -37941,10 +38322,6 @@ Nicht enthalten: %2.</translation>
         <translation>Aufbewahrte Kopien…</translation>
     </message>
     <message>
-        <source>sources: Patroni, the repository, and the history on the hosts</source>
-        <translation>Quellen: Patroni, das Repository und der Verlauf auf den Hosts</translation>
-    </message>
-    <message>
         <source>Show activity</source>
         <translation>Aktivität anzeigen</translation>
     </message>
@@ -37961,12 +38338,8 @@ Nicht enthalten: %2.</translation>
         <translation>Slot freigeben…</translation>
     </message>
     <message>
-        <source>Deployments…</source>
-        <translation>Bereitstellungen…</translation>
-    </message>
-    <message>
-        <source>Show what each deployment changed, or revert it</source>
-        <translation>Zeigt, was jede Bereitstellung geändert hat, oder nimmt sie zurück</translation>
+        <source>Consequences (%1)</source>
+        <translation>Folgen (%1)</translation>
     </message>
 </context>
 <context>

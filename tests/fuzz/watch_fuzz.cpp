@@ -1,6 +1,9 @@
+#include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/alerts/alerts.h"
+#include "core/cluster/incident/incident_text.h"
 #include "core/cluster/journal/events.h"
 #include "core/cluster/status/restorable.h"
+#include "core/facts/live/link_parser.h"
 #include "core/facts/live/live_parser.h"
 #include "core/facts/live/service_parser.h"
 #include "tests/fuzz/bytes.h"
@@ -28,6 +31,7 @@ HostFacts factsOf(const QByteArrayList &answers)
     facts.patroniHistory = parseHistory(answers.value(3));
     facts.patroniCluster = parseHttpObject(answers.value(4), {200});
     facts.backupInfo = parseBackupInfo(answers.value(5));
+    facts.links = parseLinks(answers.value(6));
     return facts;
 }
 
@@ -59,5 +63,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
     fuzz::require(std::is_sorted(events.begin(), events.end(),
                                  [](const ClusterEvent &a, const ClusterEvent &b) { return a.from < b.from; }));
     (void)eventsText(events);
+    (void)toJson(groupsOf(alerts, status), alerts);
+    const JournalMarks marks = parseJournalMarks(facts.host, fuzz::parts(fuzz::bytes(data, size)).value(7));
+    for (const Incident &incident : incidentsOf({project.cluster, all, sources.history, marks, {}}))
+        fuzz::require(!incidentReport(project.cluster, incident).isEmpty());
     return 0;
 }

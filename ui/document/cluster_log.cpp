@@ -26,6 +26,7 @@ void ClusterLog::open(const ClusterJournal &journal)
 {
     journal_ = journal;
     entries_.clear();
+    states_ = {};
     Q_EMIT changed();
     if (journal.file().isEmpty())
         return;
@@ -56,32 +57,25 @@ void ClusterLog::add(const JournalEntry &entry)
 void ClusterLog::addRecorded(const JournalEntry &entry)
 {
     entries_.push_back(entry);
-    if (entries_.size() > keptEntries)
-        entries_.erase(entries_.begin());
+    const auto canGo = [](const JournalEntry &old) { return old.kind != JournalEntry::Kind::Acknowledged; };
+    if (const auto oldest = std::ranges::find_if(entries_, canGo);
+        entries_.size() > keptEntries && oldest != entries_.end())
+        entries_.erase(oldest);
     Q_EMIT changed();
 }
 
-void ClusterLog::compare(const ClusterStatus &before, const ClusterStatus &now, const QDateTime &when)
+void ClusterLog::compare(const ClusterStatus &now, const QDateTime &when)
 {
-    const auto seen = [&](const QString &host, const QString &what) {
-        add({JournalEntry::Kind::Seen, when, {}, host, what, {}});
-    };
-    if (before.leader != now.leader) {
-        if (now.leader.isEmpty())
-            seen({}, tr("no leader (was %1)").arg(before.leader));
-        else if (!before.leader.isEmpty())
-            seen({}, tr("%1 → %2").arg(before.leader, now.leader));
-        else
-            seen({}, tr("%1 is the leader").arg(now.leader));
-    }
-    for (const MemberStatus &member : now.members) {
-        const auto old = std::find_if(before.members.begin(), before.members.end(),
-                                      [&](const MemberStatus &other) { return other.name == member.name; });
-        if (old != before.members.end() && old->state != member.state)
-            seen(member.name, tr("%1: %2").arg(member.name, member.state));
-    }
-    if (before.paused != now.paused)
-        seen({}, now.paused ? tr("paused") : tr("resumed"));
+    for (const JournalEntry &entry : states_.update(now, when))
+        add(entry);
+}
+
+QDateTime ClusterLog::lastWatched() const
+{
+    QDateTime last;
+    for (const JournalEntry &entry : entries_)
+        last = entry.kind == JournalEntry::Kind::Watched ? std::max(last, entry.to) : last;
+    return last;
 }
 
 } // namespace howdah::ui

@@ -1,7 +1,6 @@
 #pragma once
 
-#include "core/cluster/journal/cluster_journal.h"
-#include "core/cluster/status/cluster_status.h"
+#include "core/cluster/journal/state_log.h"
 
 #include <QObject>
 
@@ -21,7 +20,9 @@ public:
     /// Adds an entry that is in the file already.
     void addRecorded(const JournalEntry &entry);
     /// Adds what is different now: who leads, and how each member is.
-    void compare(const ClusterStatus &before, const ClusterStatus &now, const QDateTime &when);
+    void compare(const ClusterStatus &now, const QDateTime &when);
+    /// When this computer last stopped monitoring the cluster; invalid = not in the last month.
+    [[nodiscard]] QDateTime lastWatched() const;
     [[nodiscard]] const std::vector<JournalEntry> &entries() const
     {
         return entries_;
@@ -32,6 +33,7 @@ Q_SIGNALS:
 
 private:
     ClusterJournal journal_;
+    StateLog states_;
     std::vector<JournalEntry> entries_;
 };
 

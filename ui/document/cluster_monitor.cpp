@@ -1,8 +1,9 @@
 #include "ui/document/cluster_monitor.h"
 
-#include "core/cluster/journal/failover_loss.h"
+#include "core/cluster/alerts/alert_causes.h"
 #include "core/cluster/journal/host_history.h"
 #include "core/cluster/status/cluster_operation.h"
+#include "core/cluster/status/member_list.h"
 #include "ui/document/hand_over.h"
 
 #include <algorithm>
@@ -17,7 +18,6 @@ constexpr int gatherTime = 150;
 constexpr qint64 keptHistory = 30LL * 60 * 1000; // milliseconds
 constexpr qint64 longSilence = 5000;             // of a leader's host
 constexpr qint64 longestHurry = 3LL * 60 * 1000; // a cluster may stay without a leader for days
-constexpr std::ptrdiff_t keptOperations = 10 * hostHistoryLimit;
 
 /// The answer, and what was known before of all that it was not asked about.
 HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
@@ -105,8 +105,7 @@ void ClusterMonitor::begin(const Project &project)
     facts_.clear();
     alerts_.clear();
     problems_ = {};
-    hostHistory_.clear();
-    historyDue_ = {};
+    past_.clear();
     judged_ = false;
     status_ = clusterStatus(project_, {});
 }
@@ -151,6 +150,7 @@ void ClusterMonitor::followEdit(const Project &project)
 void ClusterMonitor::endPolling()
 {
     ++generation_;
+    past_.useWatch(project_, nullptr);
     // A watch may be in the middle of connecting; the window does not wait for that.
     if (watch_)
         ending_.emplace_back([watch = std::move(watch_)]() mutable { watch.reset(); });
@@ -159,7 +159,6 @@ void ClusterMonitor::endPolling()
 void ClusterMonitor::startPolling()
 {
     endPolling();
-    historyDue_ = {};
     watch_ = std::make_unique<ClusterWatch>(project_, connect_, WatchOptions{.knownHostsFile = knownHostsFile_},
                                             [this, generation = generation_](const HostSample &sample) {
                                                 handOver(this, [this, sample, generation] {
@@ -167,23 +166,14 @@ void ClusterMonitor::startPolling()
                                                         take(sample);
                                                 });
                                             });
-    readHostHistory();
+    past_.useWatch(project_, watch_.get());
 }
 
-void ClusterMonitor::readHostHistory()
+void ClusterMonitor::setShowsFigures(bool shows)
 {
-    if (!watch_ || project_.isForeign() || !historyDue_.hasExpired())
-        return;
-    historyDue_.setRemainingTime(std::chrono::seconds(30));
-    watch_->runOnMembers(readHistoryCommand(project_), [this, generation = generation_](const CommandOutput &output) {
-        handOver(this, [this, generation, entries = parseHostHistory(output.out)] {
-            if (generation != generation_)
-                return;
-            hostHistory_ = mergeHostHistories(std::move(hostHistory_), entries);
-            hostHistory_.erase(hostHistory_.begin(),
-                               hostHistory_.end() - std::min(std::ssize(hostHistory_), keptOperations));
-        });
-    });
+    showsFigures_ = shows;
+    if (watch_)
+        watch_->attend(hasOutage_, showsFigures_);
 }
 
 void ClusterMonitor::replay(const Project &project, const std::vector<HostSample> &samples)
@@ -206,7 +196,7 @@ void ClusterMonitor::stop()
 
 void ClusterMonitor::lookAgain()
 {
-    historyDue_ = {};
+    past_.read(true);
     if (watch_)
         watch_->lookAgain();
 }
@@ -266,6 +256,7 @@ void ClusterMonitor::take(const HostSample &sample)
     else
         facts_.insert(sample.host, *host.facts);
     latest_ = sample.when;
+    isPastDue_ = isPastDue_ || sample.look == Look::Repository;
     if (!watch_)
         conclude();
     else if (!gather_.isActive())
@@ -275,16 +266,42 @@ void ClusterMonitor::take(const HostSample &sample)
 void ClusterMonitor::conclude()
 {
     const QDateTime when = QDateTime::fromMSecsSinceEpoch(latest_, Qt::UTC);
+    dropStaleHosts();
     const ClusterStatus before = std::exchange(status_, clusterStatus(project_, facts_));
     awaitLeadersView(before, when);
-    if (judged_)
-        log_.compare(before, status_, when);
+    if (judged_ || hasHeardAll())
+        log_.compare(status_, when);
     if (!status_.leader.isEmpty())
         followLeader(when);
     addLags(latest_);
     judge(latest_);
+    followPast();
     chooseSpeed(latest_);
     Q_EMIT changed();
+}
+
+/// A host that hangs causes no error for a long time.
+void ClusterMonitor::dropStaleHosts()
+{
+    for (const QString &name : staleHosts(facts_)) {
+        facts_.remove(name);
+        hosts_[name].error = Error{ErrorKind::RemoteExit, tr("its last poll has not returned"), {}, {}};
+    }
+}
+
+void ClusterMonitor::followPast()
+{
+    const bool hadOutage = std::exchange(hasOutage_, std::ranges::any_of(alerts_, [](const Alert &alert) {
+                                             return alert.level != AlertLevel::Notice && layerOf(alert) != Layer::None;
+                                         }));
+    if (!judged_ || !(std::exchange(isPastDue_, false) || hadOutage != hasOutage_))
+        return;
+    ClusterFacts last;
+    for (const auto &[name, host] : hosts_.asKeyValueRange()) {
+        if (host.facts)
+            last.insert(name, *host.facts);
+    }
+    past_.follow(project_, last, hasOutage_);
 }
 
 /// The leader is polled less often than Patroni, so its list of replicas and its position may predate a member's new state.
@@ -350,7 +367,7 @@ std::vector<ClusterEvent> ClusterMonitor::events(const QDateTime &since, const Q
 {
     EventSources sources;
     sources.backups = status_.backups;
-    sources.journal = withHostHistory(log_.entries(), hostHistory_);
+    sources.journal = withHostHistory(log_.entries(), past_.operations());
     sources.leader = status_.leader;
     sources.now = now;
     if (watchedSince_.isValid())
@@ -363,7 +380,6 @@ std::vector<ClusterEvent> ClusterMonitor::events(const QDateTime &since, const Q
         if (member.name == status_.leader)
             sources.timeline = member.timeline;
     }
-    sources.losses = lossEvents(sources.history, project_.cluster, facts_);
     return eventsOf(sources, since);
 }
 
@@ -386,8 +402,10 @@ void ClusterMonitor::chooseSpeed(qint64 now)
         unsettledSince_.reset();
     else if (!unsettledSince_)
         unsettledSince_ = now;
-    if (watch_)
-        watch_->hurry(unsettledSince_ && now - *unsettledSince_ < longestHurry);
+    if (!watch_)
+        return;
+    watch_->hurry(unsettledSince_ && now - *unsettledSince_ < longestHurry);
+    watch_->attend(hasOutage_, showsFigures_);
 }
 
 void ClusterMonitor::addLags(qint64 when)

@@ -4,9 +4,9 @@
 #include "core/cluster/journal/problem_log.h"
 #include "core/run/survey/watch.h"
 #include "ui/document/cluster_log.h"
+#include "ui/document/incident_log.h"
 
 #include <QDateTime>
-#include <QDeadlineTimer>
 #include <QObject>
 #include <QTimer>
 
@@ -47,8 +47,8 @@ public:
     void replay(const Project &project, const std::vector<HostSample> &samples);
     /// Something was changed: asks every host now instead of in a few seconds.
     void lookAgain();
-    /// Reads the history of operations on the members with their next poll, unless that was done in the last 30 seconds.
-    void readHostHistory();
+    /// While charts are visible, their figures are polled more often.
+    void setShowsFigures(bool shows);
     /// Asks nobody any more; what was seen stays. Does not wait for connections to end.
     void stop();
     /// The same, and forgets everything.
@@ -76,6 +76,8 @@ public:
     /// What happened since then, from Patroni's history, the repository, our own journal and the history on the hosts.
     [[nodiscard]] std::vector<ClusterEvent> events(const QDateTime &since, const QDateTime &now) const;
     [[nodiscard]] ClusterLog &log() { return log_; }
+    [[nodiscard]] IncidentLog &past() { return past_; }
+    [[nodiscard]] const IncidentLog &past() const { return past_; }
 
 Q_SIGNALS:
     void changed();
@@ -93,6 +95,8 @@ private:
     void addLags(qint64 when);
     void chooseSpeed(qint64 now);
     void judge(qint64 when);
+    void dropStaleHosts();
+    void followPast();
 
     TransportFactory connect_;
     QString knownHostsFile_;
@@ -107,8 +111,10 @@ private:
     std::vector<Alert> alerts_;
     ProblemLog problems_;
     ClusterLog log_;
-    std::vector<JournalEntry> hostHistory_;
-    QDeadlineTimer historyDue_;
+    IncidentLog past_;
+    bool isPastDue_ = false; ///< a host has reported Patroni's history and its losses again
+    bool hasOutage_ = false;
+    bool showsFigures_ = false;
     QDateTime watchedSince_; ///< invalid = not watching
     bool judged_ = false;    ///< was the cluster looked at as a whole?
     QString lastLeader_;

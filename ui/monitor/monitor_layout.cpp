@@ -4,6 +4,7 @@
 
 #include "core/project/availability/pooler.h"
 #include "ui/monitor/alerts/monitor_banner.h"
+#include "ui/monitor/alerts/news_bar.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/inspector/inspector.h"
 #include "ui/monitor/monitor_actions.h"
@@ -35,9 +36,9 @@ namespace howdah::ui {
 namespace {
 
 constexpr int roomForInspector = 1240; ///< narrower pages show it instead of the graph
-constexpr int roomForEvents = 700;     ///< lower pages show the events instead of the graph
+constexpr int roomForAlerts = 700;     ///< lower pages show the alerts instead of the graph
 constexpr int inspectorWidth = 350;
-constexpr int eventsHeight = 170;
+constexpr int alertsHeight = 170;
 
 } // namespace
 
@@ -47,6 +48,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       actions_(new MonitorActions(workspace, this)),
       bar_(new QToolBar),
       banner_(new MonitorBanner),
+      news_(new NewsBar(workspace.monitor)),
       switch_(new ViewSwitch),
       updated_(mutedLabel()),
       splitter_(new QSplitter(Qt::Horizontal)),
@@ -68,7 +70,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     switch_->addView(Graph, tr("&Graph"));
     switch_->addView(Table, tr("&Table"));
     switch_->addView(Details, tr("&Details"));
-    switch_->addView(Watch, tr("Alerts and events"));
+    switch_->addView(Watch, tr("Alerts"));
     switch_->setCurrent(Graph);
     banner_->setContentsMargins(12, 6, 12, 2);
     auto *main = new QWidget;
@@ -93,10 +95,11 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     splitter_->setChildrenCollapsible(false);
     body()->setSpacing(0);
     body()->addWidget(banner_);
+    body()->addWidget(news_);
     body()->addWidget(tabs_, 1);
     body()->addWidget(operations_);
     splitter_->setSizes({900, inspectorWidth});
-    upright_->setSizes({600, eventsHeight});
+    upright_->setSizes({600, alertsHeight});
     connectParts();
     refresh();
 }
@@ -180,7 +183,7 @@ void MonitorPage::arrange()
         views_->addWidget(watch_);
     }
     watch_->setCollapsible(tall);
-    watch_->setVisible(tall ? eventsWanted_ : switch_->current() == Watch);
+    watch_->setVisible(tall ? alertsWanted_ : switch_->current() == Watch);
     QWidget *shown = switch_->current() == Details ? static_cast<QWidget *>(inspector_)
                      : switch_->current() == Watch ? watch_
                                                    : views_->widget(switch_->current());
@@ -196,7 +199,7 @@ void MonitorPage::placeOperations()
     }
     const int room = std::max(0, height() - bar_->sizeHint().height() - banner_->sizeHint().height());
     const bool isLarge = operations_->showsLogs() || operations_->showsSnippets();
-    const bool takesAll = isLarge && room < roomForEvents;
+    const bool takesAll = isLarge && room < roomForAlerts;
     tabs_->setVisible(!takesAll);
     tabs_->setSizePolicy(QSizePolicy::Preferred,
                          operations_->isHidden() ? QSizePolicy::Preferred : QSizePolicy::Ignored);
@@ -218,19 +221,19 @@ void MonitorPage::lendOperations(QBoxLayout *layout)
 /// A splitter does not reassign the space of a widget whose maximum size has changed.
 void MonitorPage::shareHeight()
 {
-    const int below = std::min(eventsHeight, watch_->maximumHeight());
+    const int below = std::min(alertsHeight, watch_->maximumHeight());
     upright_->setSizes({upright_->height() - below, below});
 }
 
 bool MonitorPage::isTall() const
 {
-    return height() - (operations_->isHidden() ? 0 : std::min(height(), operations_->maximumHeight())) >= roomForEvents;
+    return height() - (operations_->isHidden() ? 0 : std::min(height(), operations_->maximumHeight())) >= roomForAlerts;
 }
 
-void MonitorPage::toggleEvents()
+void MonitorPage::toggleAlerts()
 {
     if (isTall())
-        eventsWanted_ = !eventsWanted_;
+        alertsWanted_ = !alertsWanted_;
     else
         switch_->setCurrent(switch_->current() == Watch ? Graph : Watch);
     arrange();

@@ -5,6 +5,7 @@
 #include "ui/document/tasks.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/alerts/monitor_findings.h"
+#include "ui/monitor/alerts/news_bar.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/inspector/inspector.h"
@@ -38,7 +39,12 @@ constexpr std::size_t readableGraph = 16; ///< members; more begin in the table
 void MonitorPage::connectParts()
 {
     connect(&workspace_.monitor, &ClusterMonitor::changed, this, &MonitorPage::refresh);
-    connect(graph_, &TopologyView::selectionChanged, this, &MonitorPage::select);
+    // The graph and the table also report the selection that this page has made for them.
+    const auto choose = [this](const QString &host) {
+        if (host != selected_)
+            select(host);
+    };
+    connect(graph_, &TopologyView::selectionChanged, this, choose);
     connect(graph_, &TopologyView::opened, this, [this] {
         if (switch_->isVisible() && !inspector_->isVisible())
             showView(Details);
@@ -48,10 +54,11 @@ void MonitorPage::connectParts()
         if (!host.isEmpty())
             showMenu(place);
     });
-    connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, [this](const QModelIndex &now) {
-        if (now.isValid())
-            select(model_->hostAt(now.row()));
-    });
+    connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this,
+            [this, choose](const QModelIndex &now) {
+                if (now.isValid())
+                    choose(model_->hostAt(now.row()));
+            });
     connect(table_, &QWidget::customContextMenuRequested, this,
             [this](const QPoint &place) { showMenu(table_->viewport()->mapToGlobal(place)); });
     connect(switch_, &ViewSwitch::chosen, this, [this](int view) { showView(static_cast<View>(view)); });
@@ -80,11 +87,11 @@ void MonitorPage::connectParts()
     connect(inspector_, &Inspector::terminalRequested, actions_->terminal, &QAction::trigger);
     auto *flip = new QShortcut(QKeySequence(Qt::CTRL | Qt::Key_G), splitter_);
     connect(flip, &QShortcut::activated, this, [this] { showView(switch_->current() == Graph ? Table : Graph); });
-    auto *events = new QShortcut(QKeySequence(Qt::Key_F8), splitter_);
-    connect(events, &QShortcut::activated, this, &MonitorPage::toggleEvents);
+    auto *alerts = new QShortcut(QKeySequence(Qt::Key_F8), splitter_);
+    connect(alerts, &QShortcut::activated, this, &MonitorPage::toggleAlerts);
     // Queued: the splitter may be resizing the panel.
     connect(watch_, &WatchPanel::maximumHeightChanged, this, &MonitorPage::shareHeight, Qt::QueuedConnection);
-    connect(watch_, &WatchPanel::eventsShown, &workspace_.monitor, &ClusterMonitor::readHostHistory);
+    connect(news_, &NewsBar::eventsRequested, this, [this] { showTab(MonitorTabs::Events); });
     connect(watch_, &WatchPanel::hostChosen, this, &MonitorPage::select);
     connect(watch_, &WatchPanel::wayOutRequested, this, &MonitorPage::goOut);
     watch_->setAllowed([this](const Alert &alert) {
@@ -132,8 +139,8 @@ void MonitorPage::setReadOnly(bool readOnly)
 void MonitorPage::select(const QString &host)
 {
     selected_ = host;
-    actions_->setMember(host);
     tabs_->setSelectedHost(host);
+    actions_->setMember(host);
     graph_->select(host);
     if (const int row = model_->rowOf(host); row >= 0 && table_->currentIndex().row() != row)
         table_->setCurrentIndex(model_->index(row, 0));
@@ -144,8 +151,9 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
 {
     if (isResolvedByResume(alert, workspace_.monitor.status()))
         return actions_->pause;
+    if (taskFor(alert).value_or(Task()).id == TaskId::Failover)
+        return actions_->failover;
     switch (definitionOf(alert.kind).action) {
-    case AlertAction::Failover: return actions_->failover;
     case AlertAction::ResumeOperation: return alert.subject == u"deploy" ? nullptr : actions_->upgrade;
     case AlertAction::ReleaseSlot: return actions_->releaseSlot;
     case AlertAction::KeptCopies: return actions_->keptCopies;
@@ -187,7 +195,6 @@ void MonitorPage::chooseSelection()
     if (selected_.isEmpty() && !picture_.members.empty())
         selected_ = picture_.members.front().name;
     actions_->setMember(selected_);
-    tabs_->setSelectedHost(selected_);
     graph_->select(selected_);
 }
 
@@ -213,7 +220,8 @@ void MonitorPage::refresh()
     picture_ = pictureOf(monitor, now);
     if (!workspace_.hasServed())
         doubtDeployment(picture_);
-    banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt());
+    news_->refresh(!picture_.news.event.isEmpty());
+    banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt(), !news_->isHidden());
     graph_->setPicture(picture_);
     etcd_->setEtcd(picture_.etcd);
     model_->setPicture(picture_);
@@ -272,6 +280,7 @@ void MonitorPage::showFiles(const QString &host)
 
 void MonitorPage::showMenu(const QPoint &globalPlace)
 {
+    select(QString(selected_));
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
     menu->addActions(

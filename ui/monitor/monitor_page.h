@@ -21,6 +21,7 @@ class MembersModel;
 class MembersTable;
 class MonitorActions;
 class MonitorBanner;
+class NewsBar;
 class OperationsPanel;
 class TopologyView;
 class ViewSwitch;
@@ -51,10 +52,10 @@ public:
     void showLogs(const QString &host);  ///< on the Logs tab; "" = of all hosts
     void showFiles(const QString &host); ///< configuration files, in a separate window
 
-    /// Details and Watch: inspector and events, where there is no room for them beside and below the graph.
+    /// Details and Watch: inspector and alerts, where there is no room for them beside and below the graph.
     enum View { Graph, Table, Details, Watch };
     void showView(View view);
-    void toggleEvents();
+    void toggleAlerts();
 
 Q_SIGNALS:
     /// The worst of what is seen, in words, for the window's mode bar.
@@ -90,6 +91,7 @@ private:
     QToolBar *bar_;
     QList<QList<QAction *>> givingWay_; ///< of the bar, where it is narrow
     MonitorBanner *banner_;
+    NewsBar *news_;
     ViewSwitch *switch_;
     QLabel *updated_;
     QSplitter *splitter_;
@@ -106,7 +108,7 @@ private:
     QTimer tick_;
     State state_ = State::Waiting;
     QString stateText_;
-    bool eventsWanted_ = true;
+    bool alertsWanted_ = true;
     bool stopped_ = false; ///< the picture is old, and is not reported as the state
     bool placed_ = false;  ///< was a first view chosen?
 };

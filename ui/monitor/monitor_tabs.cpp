@@ -3,6 +3,7 @@
 #include "ui/monitor/activity/activity_tab.h"
 #include "ui/monitor/alerts/alerting_note.h"
 #include "ui/monitor/history/charts_tab.h"
+#include "ui/monitor/history/events_tab.h"
 #include "ui/monitor/history/logs_tab.h"
 #include "ui/widgets/panes.h"
 
@@ -17,7 +18,8 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr std::array tabHelpTopics{"monitor.md", "monitor.md#charts", "monitor.md#activity", "monitor.md#logs"};
+constexpr std::array tabHelpTopics{"monitor.md", "monitor.md#events", "monitor.md#charts", "monitor.md#activity",
+                                   "monitor.md#logs"};
 
 } // namespace
 
@@ -36,7 +38,7 @@ MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewS
     bar_->setUsesScrollButtons(false);
     bar_->setFocusPolicy(Qt::TabFocus);
     bar_->setAccessibleName(tr("Monitor tabs"));
-    for (const QString &title : {tr("Overview"), tr("Charts"), tr("Activity"), tr("Logs")})
+    for (const QString &title : {tr("Overview"), tr("Events"), tr("Charts"), tr("Activity"), tr("Logs")})
         bar_->addTab(title);
     QSizePolicy steady = viewSwitch_->sizePolicy();
     steady.setRetainSizeWhenHidden(true); // the tabs must not move when it is hidden
@@ -78,9 +80,9 @@ void MonitorTabs::setCurrent(Tab tab)
     bar_->setCurrentIndex(tab);
 }
 
-void MonitorTabs::showLogs(const QString &host)
+void MonitorTabs::showLogs(const QString &host, const QDateTime &until)
 {
-    static_cast<LogsTab *>(pageOf(Logs))->showHost(host);
+    static_cast<LogsTab *>(pageOf(Logs))->showHost(host, until);
     setCurrent(Logs);
 }
 
@@ -88,7 +90,7 @@ void MonitorTabs::setSelectedHost(const QString &host)
 {
     selected_ = host;
     if (pages_.contains(Activity))
-        static_cast<ActivityTab *>(pageOf(Activity))->setMember(activityMember());
+        static_cast<ActivityTab *>(pageOf(Activity))->setMember(selected_);
 }
 
 void MonitorTabs::setReadOnly(bool readOnly)
@@ -98,21 +100,19 @@ void MonitorTabs::setReadOnly(bool readOnly)
         static_cast<ActivityTab *>(pageOf(Activity))->setReadOnly(readOnly);
 }
 
-QString MonitorTabs::activityMember() const
-{
-    const Host *host = project_.findHost(selected_);
-    return host != nullptr && host->has(Role::Postgres) ? selected_ : workspace_.monitor.status().leader;
-}
-
 MonitorTab *MonitorTabs::pageOf(Tab tab)
 {
     MonitorTab *&page = pages_[tab];
     if (page != nullptr)
         return page;
-    if (tab == Charts) {
+    if (tab == Events) {
+        auto *events = new EventsTab(workspace_.monitor, this);
+        connect(events, &EventsTab::logsRequested, this, [this](const QDateTime &until) { showLogs({}, until); });
+        page = events;
+    } else if (tab == Charts) {
         page = new ChartsTab(workspace_.monitor, *history_, this);
     } else if (tab == Activity) {
-        auto *activity = new ActivityTab(workspace_, activityMember(), readOnly_, this);
+        auto *activity = new ActivityTab(workspace_, selected_, readOnly_, this);
         connect(activity, &ActivityTab::memberChosen, this, &MonitorTabs::memberChosen);
         page = activity;
     } else {
@@ -153,6 +153,7 @@ void MonitorTabs::showCurrent()
             page->hide();
         page->setActive(onScreen_ && tab == now);
     }
+    workspace_.monitor.setShowsFigures(now == Charts);
     overview_->setVisible(now == Overview);
     viewSwitch_->setVisible(now == Overview);
     shown->show();

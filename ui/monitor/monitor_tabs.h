@@ -13,20 +13,20 @@ namespace howdah::ui {
 class HistoryKeeper;
 class MonitorTab;
 
-/// Overview, Charts, Activity and Logs. A tab is created when it is first opened, and polls only while it is on the screen.
+/// Overview, Events, Charts, Activity and Logs. A tab is created when it is first opened, and polls only while it is on the screen.
 class MonitorTabs final : public QWidget {
     Q_OBJECT
 
 public:
-    enum Tab { Overview, Charts, Activity, Logs };
+    enum Tab { Overview, Events, Charts, Activity, Logs };
 
     /// `viewSwitch` is shown beside the tab bar while Overview is the current tab.
     MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewSwitch, QWidget *parent = nullptr);
 
     [[nodiscard]] Tab current() const;
     void setCurrent(Tab tab);
-    void showLogs(const QString &host); ///< "" = all hosts
-    /// Activity shows this host if it is a database host, otherwise the leader.
+    void showLogs(const QString &host, const QDateTime &until = {}); ///< "" = all hosts
+    /// Activity shows this host if it is a database host, and otherwise follows the leader.
     void setSelectedHost(const QString &host);
     void setReadOnly(bool readOnly);
 
@@ -40,7 +40,6 @@ protected:
 
 private:
     MonitorTab *pageOf(Tab tab);
-    [[nodiscard]] QString activityMember() const;
     void followProject();
     void showCurrent();
 

@@ -56,11 +56,12 @@ void MainWindow::openTask(const Task &task)
     case TaskId::Switchover: return inMonitor(actions.switchover);
     case TaskId::Upgrade: return inMonitor(actions.upgrade);
     case TaskId::Users: return inMonitor(actions.users);
+    case TaskId::Verify: return inMonitor(actions.testRestore);
     case TaskId::Start:
     case TaskId::Stop: return inMonitor(actions.services);
     case TaskId::Logs: return inMonitor(task.subject.isEmpty() ? actions.allLogs : actions.logs);
     case TaskId::Resume: return inMonitor(workspace_->monitor.status().paused ? actions.pause : nullptr);
-    case TaskId::History:
+    case TaskId::History: inMonitor(nullptr); return monitor_->showTab(MonitorTabs::Events);
     case TaskId::Status: return inMonitor(nullptr);
     case TaskId::RollingRestart: inMonitor(nullptr); return actions.restartAll();
     case TaskId::Decommission: return flow_->open(Maintenance::Decommission);

@@ -55,7 +55,7 @@ int concludeDeployment(const CommonOptions &common, const Prepared &prepared, co
         return *code;
     if (result.status)
         printText(common, (statusText(prepared.project, *result.status, isVerified, result.statusFacts)
-                           + alertText(result.problems))
+                           + alertText(result.problems, *result.status))
                               .trimmed());
     for (const Proof &proof : result.proofs) {
         printText(common, QStringLiteral("Verification\n  write at LSN %1 through %2 (%3)")

@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/operate.h"
 
 #include "app/howdahctl/commands/asked_cluster.h"
+#include "app/howdahctl/commands/incident_commands.h"
 #include "app/howdahctl/commands/revert_command.h"
 #include "app/howdahctl/output/history_text.h"
 #include "app/howdahctl/output/json_result.h"
@@ -125,8 +126,10 @@ int showHistory(const CommonOptions &common, bool listsLosses)
     Result<Asked> asked = askCluster(common);
     if (!asked)
         return report(asked.error());
-    if (!common.json && !listsLosses)
+    if (!common.json && !listsLosses) {
+        printIncidents(*asked);
         printRevisions(asked->session, asked->found.transports);
+    }
     Result<QJsonDocument> history = askLeader(*asked, QStringLiteral("/history"));
     if (!history)
         return report(history.error());

@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/operation_commands.h"
 
 #include "app/howdahctl/commands/drill/drill_command.h"
+#include "app/howdahctl/commands/incident_commands.h"
 #include "app/howdahctl/commands/operate.h"
 #include "app/howdahctl/commands/restore_point_command.h"
 #include "app/howdahctl/commands/revert_command.h"
@@ -258,14 +259,27 @@ void OperationCommands::addRecords()
     logs->add_flag("-f,--follow", given_.follow, "Follow the log until Ctrl-C");
     logs->callback([this] { code_ = showLogs(common_, given_.member, given_.source, given_.lines, given_.follow); });
 
-    CLI::App *history = add("history", "Show what each deployment changed, and when and why each timeline ended");
-    history->add_flag("--losses", given_.listsLosses, "List the transactions that each failover has lost");
-    history
-        ->add_flag("--revisions", given_.listsRevisions, "Show only the deployments; works while the cluster is down")
-        ->excludes("--losses");
-    history->footer("With -o json, prints the timelines, or with --revisions the deployments.");
-    history->callback(
-        [this] { code_ = given_.listsRevisions ? showRevisions(common_) : showHistory(common_, given_.listsLosses); });
+    CLI::App *history =
+        add("history", "Show the incidents, what each deployment changed, and when each timeline ended");
+    CLI::Option *losses =
+        history->add_flag("--losses", given_.listsLosses, "List the transactions that each failover has lost");
+    CLI::Option *revisions = history
+                                 ->add_flag("--revisions", given_.listsRevisions,
+                                            "Show only the deployments; works while the cluster is down")
+                                 ->excludes(losses);
+    CLI::Option *incidents =
+        history->add_flag("--incidents", "Show only the failovers, outages and restarts of the last 30 days")
+            ->excludes(losses, revisions);
+    CLI::Option *acknowledge =
+        history->add_flag("--acknowledge", "Stop showing the lost transactions in status and Monitor")
+            ->excludes(losses, revisions, incidents);
+    history->footer("With -o json, prints the timelines, or what the option selects.");
+    history->callback([this, incidents, acknowledge] {
+        code_ = *acknowledge            ? acknowledgeLosses(common_)
+                : *incidents            ? showIncidents(common_)
+                : given_.listsRevisions ? showRevisions(common_)
+                                        : showHistory(common_, given_.listsLosses);
+    });
 }
 
 } // namespace howdah::ctl

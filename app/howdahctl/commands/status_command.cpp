@@ -1,11 +1,14 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/history_text.h"
 #include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/base/pause.h"
+#include "core/cluster/alerts/alert_causes.h"
+#include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_points.h"
@@ -23,17 +26,27 @@ using namespace std::chrono_literals;
 void show(const CommonOptions &common, const Project &project, const ClusterStatus &status,
           const std::vector<Alert> &alerts, const ClusterFacts &facts)
 {
+    const std::vector<Incident> losses = lossesToAcknowledge(project, facts);
     if (common.json) {
         QJsonObject all = toJson(status);
         all.insert(QStringLiteral("alerts"), toJson(alerts));
+        all.insert(QStringLiteral("alert_groups"), toJson(groupsOf(alerts, status), alerts));
+        all.insert(QStringLiteral("unacknowledged_losses"), incidentsJson(losses));
         all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {
-        print((statusText(project, status, isHealthy(status, alerts), facts) + alertText(alerts)).trimmed());
+        print((statusText(project, status, isHealthy(status, alerts), facts) + alertText(alerts, status)
+               + lossesText(losses))
+                  .trimmed());
     }
+}
+
+bool mayBeNetwork(const Alert &alert)
+{
+    return layerOf(alert) != Layer::None;
 }
 
 /// The connections that are good for another question.
@@ -80,7 +93,8 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
     QDeadlineTimer nextCheck;
     while (true) {
         const bool checks = nextCheck.hasExpired();
-        Result<Survey> found = checks ? session->checkHealth(known) : session->look(known);
+        Result<Survey> found = checks ? session->checkHealth(known)
+                                      : session->look(known, alerts && std::ranges::any_of(*alerts, mayBeNetwork));
         if (!found)
             return options.watch ? Success : report(found.error());
         if (checks) {

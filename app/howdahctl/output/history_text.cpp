@@ -1,5 +1,8 @@
 #include "app/howdahctl/output/history_text.h"
 
+#include "core/base/moment.h"
+#include "core/base/task_table.h"
+#include "core/cluster/incident/incident_text.h"
 #include "core/cluster/journal/failover_loss.h"
 #include "core/facts/postgres/lsn.h"
 
@@ -30,7 +33,8 @@ QStringList historyLines(const QJsonArray &history, const QString &cluster, cons
                      .arg(lsnText(static_cast<quint64>(end.position)), end.reason, end.when.toString(Qt::ISODate),
                           end.newLeader.isEmpty() ? QString() : QStringLiteral("new leader: %1").arg(end.newLeader))
                      .trimmed();
-        if (const std::optional<FailoverLoss> loss = lossAt(end, cluster, facts)) {
+        if (const std::optional<FailoverLoss> loss = lossAt(end, cluster, facts);
+            loss && (!end.endsRestore || loss->count > 0)) {
             lines << QStringLiteral("  %1; %2").arg(lossHeadline(*loss), lossDetail(*loss));
             lines << (listsLosses ? lostTransactionLines(*loss) : QStringList());
         }
@@ -50,6 +54,43 @@ QJsonArray lossesJson(const QJsonArray &history, const QString &cluster, const C
             all << object;
         }
     }
+    return all;
+}
+
+std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts)
+{
+    const std::vector<Incident> incidents = incidentsOf({project.cluster, facts, patroniHistoryOf(facts), {}, {}});
+    if (std::ranges::none_of(incidents, &Incident::hasLost))
+        return {};
+    return unacknowledgedLosses(incidents, ClusterJournal::of(project.id).read(QDateTime::currentDateTimeUtc()));
+}
+
+QString lossesText(const std::vector<Incident> &losses)
+{
+    QString text;
+    for (const Incident &loss : losses)
+        text += QStringLiteral("  %1; %2\n").arg(lossHeadline(*loss.loss), lossDetail(*loss.loss));
+    return text.isEmpty() ? text
+                          : QStringLiteral("Lost in a failover\n%1  To hide this, run %2\n")
+                                .arg(text, taskCommand(TaskId::History, "PROJECT --acknowledge"));
+}
+
+QStringList incidentLines(const std::vector<Incident> &incidents)
+{
+    QStringList lines;
+    for (const Incident &incident : incidents) {
+        lines << QStringLiteral("  ") + incidentLine(incident, QDateTime::currentDateTime());
+        for (const QString &detail : incidentDetails(incident))
+            lines << QStringLiteral("    ") + detail;
+    }
+    return lines;
+}
+
+QJsonArray incidentsJson(const std::vector<Incident> &incidents)
+{
+    QJsonArray all;
+    for (const Incident &incident : incidents)
+        all << toJson(incident);
     return all;
 }
 

@@ -1,6 +1,8 @@
 #include "app/howdahctl/output/status_text.h"
 
 #include "core/base/amount.h"
+#include "core/base/task_table.h"
+#include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/config/setting_text.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/restorable.h"
@@ -46,7 +48,7 @@ QString memberLine(const MemberStatus &member)
         .arg(member.address, -16)
         .arg(member.isListed() ? member.roleName() : QStringLiteral("–"), -13)
         .arg(member.state, -10)
-        .arg(member.timeline)
+        .arg(member.timeline > 0 ? QString::number(member.timeline) : QStringLiteral("–"))
         .arg(lag, member.pendingRestart ? QStringLiteral("  restart pending") : QString())
         .arg(member.takesClients() == false ? QStringLiteral("  NO NEW CONNECTIONS") : sourceMark(member));
 }
@@ -61,7 +63,12 @@ QString etcdLine(const EtcdStatus &etcd)
         text += QStringLiteral(", %1 running").arg(running);
     if (etcd.isFull())
         text += QStringLiteral(", out of space");
-    text += etcd.spare() < 0 ? QStringLiteral(": quorum lost") : QStringLiteral(": can lose %1 more").arg(etcd.spare());
+    if (const auto unread = std::ssize(etcd.voters) - etcd.reached(); unread > 0)
+        text += QStringLiteral(", %1 not checked").arg(unread);
+    if (etcd.spare() < 0)
+        text += etcd.isQuorumKnown() ? QStringLiteral(": quorum lost") : QStringLiteral(": quorum unknown");
+    else if (etcd.reached() == std::ssize(etcd.voters))
+        text += QStringLiteral(": can lose %1 more").arg(etcd.spare());
     if (!etcd.leader.isEmpty())
         text += QStringLiteral("; leader %1, version %2, database size %3")
                     .arg(etcd.leader, etcd.version(), size(etcd.size()));
@@ -235,17 +242,22 @@ QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
 
 } // namespace
 
-QString alertText(const std::vector<Alert> &alerts)
+QString alertText(const std::vector<Alert> &alerts, const ClusterStatus &status)
 {
     QString text;
-    for (const Alert &alert : alerts) {
+    for (const AlertGroup &group : groupsOf(alerts, status)) {
+        const Alert &first = alerts[group.alerts.front()];
         text += QStringLiteral("%1: %2%3\n")
-                    .arg(name(alert.level), alert.what,
-                         alert.orEarlier ? QString()
-                                         : QStringLiteral(" (since %1)").arg(alert.since.toString(Qt::ISODate)));
-        if (!alert.cause.isEmpty())
-            text += QStringLiteral("  cause: %1\n").arg(alert.cause);
-        text += QStringLiteral("  next:  %1\n").arg(alert.next);
+                    .arg(name(group.level), group.headline,
+                         first.orEarlier ? QString()
+                                         : QStringLiteral(" (since %1)").arg(first.since.toString(Qt::ISODate)));
+        if (!group.cause.isEmpty())
+            text += QStringLiteral("  cause: %1\n").arg(group.cause);
+        text += QStringLiteral("  next:  %1\n").arg(withoutCommand(first.next));
+        if (const QString command = commandFor(first); !command.isEmpty())
+            text += QStringLiteral("  run:   %1\n").arg(command);
+        for (const std::size_t index : group.consequences)
+            text += QStringLiteral("    so: %1\n").arg(alerts[index].what);
     }
     return text.isEmpty() ? text : QStringLiteral("Alerts\n") + text;
 }
@@ -263,7 +275,8 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
     for (const MemberStatus &member : status.members)
         text += memberLine(member);
     if (status.leader.isEmpty())
-        text += QStringLiteral("  The cluster has no leader and cannot accept writes.\n");
+        text += status.isLeaderUnknown() ? QStringLiteral("  The leader is unknown.\n")
+                                         : QStringLiteral("  The cluster has no leader.\n");
     text += etcdLine(status.etcd);
     for (const BalancerStatus &balancer : status.balancers)
         text += balancerLines(balancer) + poolerLines(balancer);

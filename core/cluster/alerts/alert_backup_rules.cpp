@@ -35,13 +35,13 @@ std::optional<qint64> timeLeft(const HostFacts &facts, qint64 waits)
 QString wayToArchive(const Project &project, const QString &host, const HostFacts &facts)
 {
     if (project.backup.type == RepositoryType::None)
-        return AlertText::
-            tr("Check the PostgreSQL log on %1 for the archive_command error. The command must work on every member.")
-                .arg(host);
+        return AlertText::tr(
+                   "Check the PostgreSQL log on %1 for the error of archive_command, which must work on every member.")
+            .arg(host);
     for (auto file = facts.files.cbegin(); file != facts.files.cend(); ++file) {
         if (file.key().endsWith(QLatin1String(".stop")) && file->kind == FileKind::File)
             return AlertText::
-                tr("pgBackRest was disabled on %1 with “pgbackrest stop”. To enable it again, remove the stop file: %2")
+                tr("pgBackRest was disabled on %1 with “pgbackrest stop”; to enable it again, remove the stop file: %2")
                     .arg(host, file.key());
     }
     return AlertText::tr("Check the pgBackRest log on %1, and the repository.").arg(host);
@@ -73,9 +73,8 @@ void nameStalledRepository(const Project &project, int stalled, const SeparateAr
                       + AlertText::tr("Repository %1 has the WAL up to %2.")
                             .arg(3 - stalled)
                             .arg(momentText(QDateTime::fromSecsSinceEpoch(separate.completeUntil)));
-    alert.next += QLatin1Char(' ')
-                  + AlertText::tr("If the outage will outlast the free space, remove that repository from the "
-                                  "project and deploy.");
+    alert.next = AlertText::tr("Restore access to that repository, or remove it from the project and deploy if the "
+                               "outage will outlast the free space.");
 }
 
 void addArchiving(const AlertSight &sight, const QString &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -134,7 +133,7 @@ void addTimers(const Project &project, const HostFacts &facts, std::vector<Alert
             alertOn(facts.host, AlertKind::BackupTimer, AlertLevel::Warning,
                     AlertText::tr("Backups: timer %1 is inactive on %2.").arg(unit.key(), facts.host),
                     AlertText::tr("these scheduled backups do not run while %1 is the leader").arg(facts.host),
-                    AlertText::tr("Deploy again to enable it.")));
+                    byDeploying(AlertText::tr("Deploy again to enable it."))));
         found.back().subject = facts.host + unit.key();
     }
 }
@@ -149,8 +148,8 @@ void addMemberAccess(const ClusterStatus &status, int number, const HostFacts &f
         facts.host, AlertKind::RepositoryUnreadable, AlertLevel::Warning,
         AlertText::tr("Backups: %1 cannot read the repository: %2.").arg(facts.host, fault),
         AlertText::tr("archiving and backups fail while this member is the leader, and it cannot run a restore"),
-        AlertText::tr("Deploy to restore the host's pgBackRest configuration. If the error persists, check the host's "
-                      "instance role and route to the bucket, or its repository mount.")));
+        byDeploying(AlertText::tr("Deploy to restore the host's pgBackRest configuration, and check its instance role, "
+                                  "route or mount if the error persists."))));
 }
 
 /// The last time at which a backup of these types should have begun.
@@ -204,11 +203,12 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
         const bool answered =
             std::any_of(sight.input.facts.begin(), sight.input.facts.end(),
                         [&](const HostFacts &facts) { return facts.backupInfoOf(repository.number).has_value(); });
-        found.push_back(
-            alertOn({}, AlertKind::RepositoryUnreadable, answered ? AlertLevel::Problem : AlertLevel::Unknown,
-                    AlertText::tr("Backups: could not read the repository: %1.").arg(fault),
-                    AlertText::tr("the available backups are unknown"),
-                    AlertText::tr("Run “Check hosts” to test the connection to the repository and the key.")));
+        found.push_back(alertOn({}, AlertKind::RepositoryUnreadable,
+                                answered ? AlertLevel::Problem : AlertLevel::Unknown,
+                                AlertText::tr("Backups: could not read the repository: %1.").arg(fault),
+                                AlertText::tr("the available backups are unknown"),
+                                withCommand(AlertText::tr("Test the connection to the repository, and its key."),
+                                            taskCommand(TaskId::Check, "PROJECT"))));
         return;
     }
     if (!status.repositoryRead) // not asked yet
@@ -219,7 +219,7 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
             status.earlierBackups.empty() ? AlertText::tr("Backups: no backup has been taken yet.")
                                           : AlertText::tr("Backups: there is none since the major version has changed; "
                                                           "earlier ones can be restored only as a copy."),
-            {}, AlertText::tr("Take a backup now. Archived WAL cannot be restored without a base backup.")));
+            {}, AlertText::tr("Take a backup now; archived WAL cannot be restored without a base backup.")));
         return;
     }
     if (backups.back().failed) {
@@ -228,7 +228,7 @@ void addRepository(const AlertSight &sight, const Repository &repository, const 
                     AlertText::tr("Backups: the newest backup, %1, contains pages with checksum errors.")
                         .arg(backups.back().label),
                     AlertText::tr("data on the leader’s disk is corrupt, and older backups will eventually expire"),
-                    AlertText::tr("Check the pgBackRest log for the affected files. Keep the last good backup."));
+                    AlertText::tr("Check the pgBackRest log for the affected files, and keep the last good backup."));
         alert.since = QDateTime::fromSecsSinceEpoch(backups.back().stopped, Qt::UTC);
         found.push_back(alert);
     }

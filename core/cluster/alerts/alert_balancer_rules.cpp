@@ -33,10 +33,13 @@ Alert withoutReplicas(const AlertSight &sight, const BalancerStatus &balancer)
         lag > 0 ? AlertText::tr("no replica with a lag of at most %1 is available to this load balancer")
                       .arg(bytesText(lag))
                 : AlertText::tr("no replica is available to this load balancer"),
-        fallsBack ? AlertText::tr("Bring a replica back online. Open sessions stay on the leader until they reconnect.")
-                  : AlertText::tr("Bring a replica back online. Until then, read-only clients can use port %1.")
+        fallsBack ? AlertText::tr("Bring a replica back online; open sessions stay on the leader until they reconnect.")
+                  : AlertText::tr("Bring a replica back online; until then, read-only clients can use port %1.")
                         .arg(balancer.primary.port));
     alert.subject = balancer.host + QStringLiteral("/readers");
+    alert.component = FailedPart::Unknown;
+    for (const BalancedServer &server : balancer.replicas.servers)
+        alert.dependsOn << server.member;
     return alert;
 }
 
@@ -57,6 +60,10 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
             AlertText::tr("Check the HAProxy log on %1, then start HAProxy.").arg(balancer.host));
         return;
     }
+    if (hostIn(sight.input.facts, balancer.host).isProxySilent)
+        add(balancer.host, AlertText::tr("HAProxy on %1 is not responding.").arg(balancer.host),
+            AlertText::tr("its service is running, but its statistics socket did not answer"),
+            AlertText::tr("Check the load of %1, and restart HAProxy if it hangs.").arg(balancer.host));
     if (balancer.replicas.isUnbound)
         add(balancer.host + QStringLiteral("/readers"),
             AlertText::tr("%1: HAProxy is not listening on port %2.").arg(balancer.host).arg(balancer.replicas.port),
@@ -66,7 +73,7 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
         return;
     const bool isDown = isOrWasJustDown(sight.input, status.leader);
     // Whoever led last by what the others say may be without power.
-    if (balancer.primary.up() == 0 && sight.input.facts.contains(status.leader))
+    if (balancer.primary.up() == 0 && sight.input.facts.contains(status.leader)) {
         add(balancer.host,
             AlertText::tr("%1: port %2 has no available backend, although %3 is the leader.")
                 .arg(balancer.host)
@@ -78,6 +85,8 @@ void addBalancer(const AlertSight &sight, const BalancerStatus &balancer, std::v
                    : AlertText::tr("Check that %1 can connect to port %2 on the members.")
                          .arg(balancer.host)
                          .arg(sight.input.project.patroni.restPort));
+        found.back().component = FailedPart::Unknown;
+    }
     if (balancer.replicas.up() == 0 && !balancer.replicas.isUnbound && status.members.size() > 1)
         found.push_back(withoutReplicas(sight, balancer));
 }
@@ -103,12 +112,13 @@ void addClosed(const AlertSight &sight, const BalancerStatus &balancer, std::vec
         AlertText::tr("the load balancer can reach Patroni (port %1) but not PostgreSQL (port %2)")
             .arg(sight.input.project.patroni.restPort)
             .arg(sight.input.project.postgres.port),
-        AlertText::tr(
-            "Allow connections from %1 to port %2 on %3. A firewall on the network or on %3 is blocking them.")
+        AlertText::tr("Allow connections from %1 to port %2 on %3 in the firewalls between them.")
             .arg(balancer.host)
             .arg(sight.input.project.postgres.port)
             .arg(who)));
     found.back().subject = balancer.host + QStringLiteral("/closed");
+    found.back().component = FailedPart::Unknown;
+    found.back().dependsOn = members;
 }
 
 void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, std::vector<Alert> &found)
@@ -136,11 +146,12 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
             limit > 0 && server->check == QLatin1String("L7STS/503")) {
             alert.cause =
                 AlertText::tr("its replay lag exceeded haproxy.maximum_replica_lag (%1)").arg(bytesText(limit));
-            alert.next = AlertText::tr("Check the load and the long-running queries on %1. It gets clients again when "
+            alert.next = AlertText::tr("Check the load and the long-running queries on %1; it gets clients again when "
                                        "it has caught up.")
                              .arg(member.name);
         }
         alert.subject = balancer.host + QLatin1Char('/') + member.name;
+        alert.dependsOn = QStringList{member.name};
         found.push_back(alert);
     }
 }
@@ -154,7 +165,8 @@ void addBalancers(const AlertSight &sight, std::vector<Alert> &found)
             continue;
         addBalancer(sight, balancer, found);
         if (balancer.runs && balancer.hasStatistics) {
-            addOutOfRotation(sight, balancer, found);
+            if (!sight.input.status.isLeaderUnknown())
+                addOutOfRotation(sight, balancer, found);
             addClosed(sight, balancer, found);
         }
     }

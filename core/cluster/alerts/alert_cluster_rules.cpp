@@ -12,20 +12,6 @@ namespace howdah {
 
 namespace {
 
-Alert about(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const Advice &next)
-{
-    return {kind, level, {}, {}, what, cause, next, {}, false};
-}
-
-/// Was every host with this role asked, whatever came of it?
-bool wereAllAsked(const AlertInput &input, Role role)
-{
-    const std::vector<const Host *> hosts = input.project.withRole(role);
-    return std::all_of(hosts.begin(), hosts.end(), [&](const Host *host) {
-        return input.facts.contains(host->name) || input.failures.contains(host->name);
-    });
-}
-
 bool hasMemberList(const ClusterFacts &facts)
 {
     return std::ranges::any_of(facts, [](const HostFacts &host) { return host.patroniCluster.has_value(); });
@@ -46,26 +32,6 @@ QStringList lockedOut(const AlertInput &input)
             members << member.name;
     }
     return members;
-}
-
-QString whyNobodyLeads(const AlertInput &input)
-{
-    const ClusterStatus &status = input.status;
-    if (status.etcd.spare() < 0 && status.etcdVoters > 0)
-        return AlertText::tr("etcd has no quorum, so Patroni cannot elect a leader");
-    if (status.etcd.isFull())
-        return AlertText::tr("etcd is out of space and cannot grant leases, so Patroni cannot elect a leader");
-    if (status.paused)
-        return AlertText::tr("automatic failover is paused, so Patroni does not elect a leader");
-    if (noCandidateHasWatchdog(status))
-        return AlertText::tr("Patroni requires a watchdog, and no running member can use one");
-    if (const QStringList members = lockedOut(input); !members.isEmpty())
-        return AlertText::tr("another server is using the PostgreSQL port on %1")
-            .arg(members.join(QStringLiteral(", ")));
-    const bool anyRuns = std::any_of(status.members.begin(), status.members.end(),
-                                     [](const MemberStatus &member) { return member.state.acceptsConnections(); });
-    return anyRuns ? AlertText::tr("no member has been promoted yet")
-                   : AlertText::tr("no member reports a running PostgreSQL");
 }
 
 QStringList notServing(const ClusterStatus &status)
@@ -124,11 +90,11 @@ std::optional<Alert> notDeployed(const AlertInput &input)
             AlertText::tr("Cluster %1 is decommissioned.").arg(input.project.cluster),
             AlertText::tr("its members have their data directories, but no services"),
             AlertText::tr(
-                "Its data and backups are kept. If nobody decommissioned it, see Disaster recovery in the manual."));
+                "If nobody decommissioned it, see Disaster recovery in the manual; its data and backups are kept."));
     }
     return about(AlertKind::NotDeployed, AlertLevel::Notice,
                  AlertText::tr("Cluster %1 has not been deployed yet.").arg(input.project.cluster), {},
-                 advise(AlertText::tr("Deploy it with %1."), {taskCommand(TaskId::Deploy)}));
+                 byDeploying(AlertText::tr("Deploy the project.")));
 }
 
 void judgePause(Alert &alert, const QDateTime &now, const AlertLimits &limits)
@@ -147,44 +113,116 @@ void addStore(const AlertSight &sight, std::vector<Alert> &found)
     const ClusterStatus &status = sight.input.status;
     if (!status.store.silent || !wereAllAsked(sight.input, Role::Postgres))
         return;
-    Alert alert =
-        about(AlertKind::StoreSilent, status.store.failsafe ? AlertLevel::Warning : AlertLevel::Problem,
-              status.store.failsafe
-                  ? AlertText::tr("Patroni cannot reach etcd; %1 is running in failsafe mode.")
-                        .arg(status.leader.isEmpty() ? AlertText::tr("the leader") : status.leader)
-                  : AlertText::tr("Patroni cannot reach etcd; the leader becomes read-only when ttl (%1 s) expires.")
-                        .arg(sight.input.status.patroni.ttl),
-              status.store.failsafe
-                  ? AlertText::tr("the leader is demoted as soon as it cannot reach one of the other members")
-                  : AlertText::tr("the member states shown come from each member directly, not from etcd"),
-              AlertText::tr("Check the etcd logs and the network between the members."));
+    QStringList silent;
+    for (const MemberStatus &member : status.members) {
+        if (hostIn(sight.input.facts, member.name).patroni)
+            silent << member.name;
+    }
+    const QString what =
+        status.store.failsafe ? AlertText::tr("Patroni cannot reach etcd; %1 is running in failsafe mode.")
+                                    .arg(status.leader.isEmpty() ? AlertText::tr("the leader") : status.leader)
+        : status.isListUnread ? AlertText::tr("Patroni on %1 cannot reach etcd.").arg(silent.join(QStringLiteral(", ")))
+                              : AlertText::tr("Patroni cannot reach etcd; the leader becomes read-only within %1 s.")
+                                    .arg(status.patroni.ttl);
+    Alert alert = about(AlertKind::StoreSilent, status.store.failsafe ? AlertLevel::Warning : AlertLevel::Problem, what,
+                        status.store.failsafe
+                            ? AlertText::tr("the leader is demoted as soon as it cannot reach one of the other members")
+                            : AlertText::tr("the member states shown come from each member directly, not from etcd"),
+                        AlertText::tr("Check the etcd logs and the network between the members."));
     alert.since = status.store.seen;
+    alert.dependsOn = silent;
     found.push_back(alert);
 }
 
-Advice wayToALeader(const AlertSight &sight, const std::optional<HeldElection> &held)
+/// Why none of the running members may be promoted; "" = one may.
+QString whyNobodyIsEligible(const ClusterStatus &status)
 {
-    const ClusterStatus &status = sight.input.status;
-    if (held)
-        return wayOutOf(*held, notServing(status));
-    if (status.etcd.spare() < 0)
-        return AlertText::tr("Bring the etcd members back online. Patroni then elects a leader automatically.");
+    QStringList reasons;
+    for (const CandidateVerdict &verdict : candidateVerdicts(status, {})) {
+        if (verdict.can)
+            return {};
+        if (!notServing(status).contains(verdict.member))
+            reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
+    }
+    return reasons.join(QStringLiteral("; "));
+}
+
+struct ElectionVerdict {
+    QString cause;
+    Advice next;
+    bool needsAction =
+        false; ///< it would remain after the faults that have their own alerts are resolved, or offers a way around them
+    bool isPending = false;
+};
+
+/// What keeps Patroni from holding an election at all.
+std::optional<ElectionVerdict> obstacleToElection(const AlertInput &input)
+{
+    const ClusterStatus &status = input.status;
+    if (status.etcd.spare() < 0 && status.etcd.reached() > 0)
+        return ElectionVerdict{AlertText::tr("etcd has no quorum, so Patroni cannot elect a leader"),
+                               AlertText::tr("Bring the etcd members back online; Patroni then elects a leader.")};
     if (status.etcd.isFull())
-        return advise(AlertText::tr("Free space in etcd with %1."), {taskCommand(TaskId::Recover)});
-    if (const std::optional<Alert> unmounted = firstUnmountedMember(sight.input))
-        return joinAdvice(
-            {AlertText::tr("Do not fail over yet: %1 may have the latest commits, and its data disk is not mounted.")
-                 .arg(unmounted->host),
-             unmounted->next});
-    if (status.paused)
-        return AlertText::tr("Resume automatic failover, or fail over manually.");
+        return ElectionVerdict{
+            AlertText::tr("etcd is out of space and cannot grant leases, so Patroni cannot elect a leader"),
+            withCommand(AlertText::tr("Free space in etcd."), taskCommand(TaskId::Recover, "PROJECT"))};
+    const std::optional<Alert> unmounted = firstUnmountedMember(input);
+    if (status.paused && !unmounted)
+        return ElectionVerdict{AlertText::tr("automatic failover is paused, so Patroni does not elect a leader"),
+                               withCommand(AlertText::tr("Resume automatic failover, or fail over manually."),
+                                           taskCommand(TaskId::Resume, "PROJECT")),
+                               true};
+    if (unmounted)
+        return ElectionVerdict{
+            AlertText::tr("%1 may have the latest commits, and its data disk is not mounted; do not fail over yet")
+                .arg(unmounted->host),
+            unmounted->next};
     if (noCandidateHasWatchdog(status))
-        return watchdogRemedy(status);
-    if (!lockedOut(sight.input).isEmpty())
-        return AlertText::tr("Deploy again. The plan identifies the conflicting server, and permanently disables it if "
-                             "it is Debian’s default cluster.");
-    return AlertText::tr("Wait up to ttl seconds for Patroni to elect a leader. If none is elected, check the members’ "
-                         "logs or fail over manually.");
+        return ElectionVerdict{AlertText::tr("Patroni requires a watchdog, and no running member can use one"),
+                               watchdogRemedy(status), true};
+    if (const QStringList members = lockedOut(input); !members.isEmpty())
+        return ElectionVerdict{
+            AlertText::tr("another server is using the PostgreSQL port on %1").arg(members.join(QStringLiteral(", "))),
+            byDeploying(AlertText::tr(
+                "Deploy again, which identifies that server, and disables it if it is Debian’s default cluster."))};
+    return std::nullopt;
+}
+
+ElectionVerdict electionVerdict(const AlertInput &input)
+{
+    const ClusterStatus &status = input.status;
+    const QStringList away = notServing(status);
+    if (const std::optional<HeldElection> held = heldElection(status, input.facts))
+        return {causeOf(*held), wayOutOf(*held, away), true};
+    if (const std::optional<ElectionVerdict> obstacle = obstacleToElection(input))
+        return *obstacle;
+    const QString readLogs = AlertText::tr("Find the reason in Patroni’s log on the members.");
+    if (away.size() == std::ssize(status.members))
+        return {AlertText::tr("no member reports a running PostgreSQL"), readLogs, false, true};
+    const QString reasons = whyNobodyIsEligible(status);
+    if (reasons.isEmpty())
+        return {AlertText::tr("no member has been promoted yet"), readLogs, false, true};
+    const QString next =
+        away.isEmpty()
+            ? AlertText::tr("Fail over to the most advanced member; commits that it lacks are lost.")
+            : AlertText::tr("Bring %1 back online, or fail over and lose the commits that the new leader lacks.")
+                  .arg(away.join(QStringLiteral(", ")));
+    return {AlertText::tr("Patroni may not promote any running member (%1)").arg(reasons),
+            withCommand(next, taskCommand(TaskId::Failover, "PROJECT MEMBER")), true, true};
+}
+
+/// Only a load balancer can still show that clients find no leader.
+Alert unknownLeader(const AlertInput &input)
+{
+    const auto &balancers = input.status.balancers;
+    const bool findsNone = !balancers.empty() && std::ranges::all_of(balancers, [](const BalancerStatus &balancer) {
+        return balancer.hasStatistics && balancer.primary.up() == 0;
+    });
+    return about(AlertKind::NoLeader, findsNone ? AlertLevel::Problem : AlertLevel::Unknown,
+                 findsNone ? AlertText::tr("No load balancer finds a leader.")
+                           : AlertText::tr("Could not determine the leader."),
+                 AlertText::tr("no current member list could be read, and some members did not respond"),
+                 AlertText::tr("Restore the connection to the members."));
 }
 
 /// Only Patroni reports the leader lock, which a running primary may still hold.
@@ -198,26 +236,31 @@ std::optional<Alert> unconfirmedLeader(const AlertInput &input)
         AlertKind::NoLeader, AlertLevel::Problem,
         AlertText::tr("No Patroni reports a leader, but PostgreSQL on %1 is running as a primary.").arg(primary->name),
         AlertText::tr("load balancers take a member out of service while its Patroni does not respond"),
-        AlertText::tr("Do not fail over while that primary is running. Get Patroni running on %1 first.")
+        AlertText::tr("Get Patroni running on %1, and do not fail over while that primary is running.")
             .arg(primary->name));
 }
 
-void addNoLeader(const AlertSight &sight, std::vector<Alert> &found)
+Alert noLeader(const AlertInput &input)
 {
-    if (const std::optional<Alert> unconfirmed = unconfirmedLeader(sight.input)) {
-        found.push_back(*unconfirmed);
-        return;
-    }
-    const QDateTime &seen = sight.input.leaderSeen;
-    const std::optional<HeldElection> held = heldElection(sight.input.status, sight.input.facts);
+    if (const std::optional<Alert> unconfirmed = unconfirmedLeader(input))
+        return *unconfirmed;
+    if (input.status.isLeaderUnknown())
+        return unknownLeader(input);
+    const QDateTime &seen = input.leaderSeen;
+    const ElectionVerdict verdict = electionVerdict(input);
     Alert alert =
         about(AlertKind::NoLeader, AlertLevel::Problem,
               seen.isValid() ? AlertText::tr("The cluster has no leader; clients have been unable to write since %1.")
-                                   .arg(clockText(seen, sight.input.now))
+                                   .arg(clockText(seen, input.now))
                              : AlertText::tr("The cluster has no leader; clients cannot write."),
-              held ? causeOf(*held) : whyNobodyLeads(sight.input), wayToALeader(sight, held));
+              verdict.cause, verdict.next);
     alert.since = seen;
-    found.push_back(alert);
+    alert.hasOwnCause = verdict.needsAction;
+    const PatroniSettings &patroni = input.status.patroni;
+    if (verdict.isPending)
+        alert.patience = patienceWith(input, {}, patroni.ttl + 2 * patroni.loopWait + patroni.retryTimeout,
+                                      AlertText::tr("Wait until %1 for Patroni to elect a leader."));
+    return alert;
 }
 
 } // namespace
@@ -226,7 +269,7 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
 {
     const ClusterStatus &status = sight.input.status;
     if (status.leader.isEmpty() && !status.members.empty() && wasTold(sight.input))
-        addNoLeader(sight, found);
+        found.push_back(noLeader(sight.input));
     if (status.paused)
         found.push_back(
             about(AlertKind::Paused, AlertLevel::Warning,
@@ -243,124 +286,6 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
                       .arg(status.scheduled->to.isEmpty() ? AlertText::tr("the best replica") : status.scheduled->to,
                            clockText(status.scheduled->at, sight.input.now)),
                   {}, AlertText::tr("You can cancel the switchover before it starts.")));
-}
-
-namespace {
-
-void addVoter(const EtcdVoterStatus &voter, const AlertLimits &limits, std::vector<Alert> &found)
-{
-    if (voter.corrupt) {
-        Alert alert = about(AlertKind::EtcdAlarm, AlertLevel::Problem,
-                            AlertText::tr("etcd on %1 has detected data corruption.").arg(voter.host),
-                            AlertText::tr("alarm %1").arg(QStringLiteral("CORRUPT")),
-                            AlertText::tr("Remove this etcd member, then add it again with an empty data directory."));
-        alert.subject = alert.host = voter.host;
-        found.push_back(alert);
-    }
-    if (voter.size > (qint64{limits.etcdMegabytes} << 20)) {
-        Alert alert = about(
-            AlertKind::EtcdSize, AlertLevel::Warning,
-            AlertText::tr("The etcd database on %1 has grown to %2; etcd rejects writes at its quota (default: 2 GiB).")
-                .arg(voter.host, bytesText(voter.size)),
-            {}, AlertText::tr("Compact and defragment etcd."));
-        alert.subject = alert.host = voter.host;
-        found.push_back(alert);
-    }
-}
-
-/// One voter without room is enough: the alarm is the whole cluster's.
-void addFullEtcd(const EtcdStatus &etcd, std::vector<Alert> &found)
-{
-    QStringList who;
-    for (const EtcdVoterStatus &voter : etcd.voters) {
-        if (voter.noSpace)
-            who << voter.host;
-    }
-    const QString cause =
-        who.isEmpty() ? AlertText::tr("alarm %1").arg(QStringLiteral("NOSPACE"))
-                      : AlertText::tr("alarm %1 on %2").arg(QStringLiteral("NOSPACE"), who.join(QStringLiteral(", ")));
-    found.push_back(about(AlertKind::EtcdAlarm, AlertLevel::Problem,
-                          AlertText::tr("etcd is out of space and rejects writes, so failover is not possible."), cause,
-                          advise(AlertText::tr("Free space in etcd with %1."), {taskCommand(TaskId::Recover)})));
-}
-
-/// "; pg2 says: …" of each that has said something.
-QString wordsOfAll(const AlertInput &input, const QStringList &hosts)
-{
-    QString all;
-    for (const QString &host : hosts) {
-        if (const QString words = lastWordsOf(input, host); !words.isEmpty())
-            all += QStringLiteral("; ") + words;
-    }
-    return all;
-}
-
-/// Without a quorum no voter votes, those that run included: only the others are to be started.
-void addLostQuorum(const AlertSight &sight, std::vector<Alert> &found)
-{
-    const EtcdStatus &etcd = sight.input.status.etcd;
-    QStringList running;
-    QStringList missing;
-    for (const EtcdVoterStatus &voter : etcd.voters)
-        (voter.answers ? running : missing) << voter.host;
-    const bool areApart = running.size() >= etcd.needed();
-    const QString who = (areApart ? running : missing).join(QStringLiteral(", "));
-    const QString effect = sight.input.status.failsafeMode
-                               ? AlertText::tr("the current leader keeps its role only while it can reach every member")
-                               : AlertText::tr("the current leader becomes read-only when ttl expires");
-    const QString cause = areApart
-                              ? AlertText::tr("the etcd members on %1 are running but cannot reach each other").arg(who)
-                              : AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, missing);
-    found.push_back(about(
-        AlertKind::QuorumLost, AlertLevel::Problem,
-        AlertText::tr("etcd has no quorum (%1 of %2 members running, %3 required); Patroni cannot elect a leader.")
-            .arg(running.size())
-            .arg(etcd.voters.size())
-            .arg(etcd.needed()),
-        effect + QStringLiteral("; ") + cause,
-        areApart ? Advice(AlertText::tr("Allow connections between the etcd members on TCP port %1.")
-                              .arg(sight.input.project.etcd.peerPort))
-                 : advise(AlertText::tr("Start etcd on %1; no other action is needed once quorum is restored. If the "
-                                        "loss is permanent, use %2."),
-                          {who, taskCommand(TaskId::Recover)})));
-}
-
-} // namespace
-
-void addEtcd(const AlertSight &sight, std::vector<Alert> &found)
-{
-    const EtcdStatus &etcd = sight.input.status.etcd;
-    const auto all = static_cast<int>(etcd.voters.size());
-    if (all == 0 || etcd.reached() == 0 || !wereAllAsked(sight.input, Role::Etcd))
-        return;
-    QStringList silent;
-    for (const EtcdVoterStatus &voter : etcd.voters) {
-        if (!voter.healthy)
-            silent << voter.host;
-        addVoter(voter, sight.limits, found);
-    }
-    if (etcd.isFull())
-        addFullEtcd(etcd, found);
-    // Those that are missing are not reached from here, which has an alert of its own.
-    const bool isProven = etcd.healthy() < etcd.needed() && etcd.spare() >= 0;
-    if (silent.isEmpty() || isProven)
-        return;
-    if (etcd.spare() < 0) {
-        addLostQuorum(sight, found);
-        return;
-    }
-    const QString who = silent.join(QStringLiteral(", "));
-    const bool areAllReached = std::ranges::all_of(etcd.voters, &EtcdVoterStatus::reached);
-    found.push_back(about(
-        AlertKind::QuorumWeak, AlertLevel::Warning,
-        etcd.spare() == 0 ? AlertText::tr("%1 of %2 etcd members are healthy. One more failure loses quorum.")
-                                .arg(etcd.healthy())
-                                .arg(all)
-                          : AlertText::tr("%1 of %2 etcd members are healthy.").arg(etcd.healthy()).arg(all),
-        AlertText::tr("etcd is unavailable on %1").arg(who) + wordsOfAll(sight.input, silent),
-        areAllReached ? advise(AlertText::tr("Check the etcd log on %1. If etcd has lost its data there, run %2."),
-                               {who, taskCommand(TaskId::Recover)})
-                      : Advice(AlertText::tr("Make sure that etcd and its host are running: %1.").arg(who))));
 }
 
 } // namespace howdah

@@ -23,9 +23,9 @@ Alert brokenServer(const QString &member, const LoginFault &fault)
         lostMemory
             ? AlertText::tr("the server’s files in /dev/shm were removed, for example by systemd-logind (RemoveIPC)")
             : AlertText::tr("Patroni does not detect the failure because it reuses an existing connection"),
-        advise(lostMemory ? AlertText::tr("Restart PostgreSQL: %1.")
-                          : AlertText::tr("Fix the error. If logins still fail, restart PostgreSQL: %1."),
-               {taskCommand(TaskId::Restart, "PROJECT %1", member)}));
+        withCommand(lostMemory ? AlertText::tr("Restart PostgreSQL.")
+                               : AlertText::tr("Fix the error, and restart PostgreSQL if logins still fail."),
+                    taskCommand(TaskId::Restart, "PROJECT %1", member)));
 }
 
 /// Why a login came to nothing that PostgreSQL should have answered.
@@ -45,7 +45,7 @@ void addLoginFault(const AlertSight &sight, const MemberStatus &member, std::vec
             member.isStalled ? QString()
                              : AlertText::tr("the server is overloaded or hangs; Patroni does not detect that, because "
                                              "it reuses an existing connection"),
-            leads ? AlertText::tr("Check the load, memory and disks on %1. If the problem persists, power off the host "
+            leads ? AlertText::tr("Check the load, memory and disks on %1; if the problem persists, power off the host "
                                   "to trigger a failover.")
                         .arg(member.name)
                   : AlertText::tr("Check the load, memory and disks on %1, and the PostgreSQL log.").arg(member.name)));
@@ -92,8 +92,7 @@ void addConnectionsOf(const AlertSight &sight, const MemberStatus &member, std::
         what.arg(member.name).arg(*member.sessions).arg(live.connections),
         live.reserved > 0 ? AlertText::tr("the last %1 connections are reserved for superusers").arg(live.reserved)
                           : QString(),
-        AlertText::tr("Terminate idle sessions, or stop the application that is opening too many connections. "
-                      "Increasing max_connections requires a restart.")));
+        AlertText::tr("Terminate idle sessions, or stop the application that is opening too many connections.")));
 }
 
 } // namespace

@@ -17,10 +17,10 @@ void addDamage(const AlertSight &sight, const QString &host, const DamagedPages 
                             : AlertText::tr("%1: %2 corrupt pages detected in database %3."))
             .arg(host, QString::number(damaged.pages), damaged.database),
         AlertText::tr("checksum verification failed; the disk, the memory or another program has altered the data"),
-        leads ? AlertText::tr("Switch over to a member that does not have this alert, then reinitialize %1. Keep the "
-                              "last good backup.")
+        leads ? AlertText::tr("Switch over to a member that does not have this alert, then reinitialize %1, and keep "
+                              "the last good backup.")
                     .arg(host)
-              : AlertText::tr("Reinitialize %1. If the corruption recurs, its disk or memory is faulty.").arg(host));
+              : AlertText::tr("Reinitialize %1; if the corruption recurs, its disk or memory is faulty.").arg(host));
     alert.since = QDateTime::fromSecsSinceEpoch(damaged.seen, Qt::UTC);
     found.push_back(alert);
 }
@@ -31,14 +31,14 @@ void addLostDirectories(const AlertSight &sight, const MemberStatus &member, std
     if (member.state.isBeingCreated())
         return;
     for (const DataLink &link : lostLinks(hostIn(sight.input.facts, member.name))) {
-        found.push_back(
-            alertOn(member.name, AlertKind::DamagedData, AlertLevel::Problem,
-                    AlertText::tr("%1: %2 links to %3, which is missing, empty or unreadable.")
-                        .arg(member.name, link.name, link.target),
-                    AlertText::tr("the disk of that directory is not mounted, or its files were lost"),
-                    AlertText::tr("Mount the disk on %1. If the files are lost, switch over if %1 is the leader, then "
-                                  "reinitialize %1.")
-                        .arg(member.name)));
+        found.push_back(alertOn(
+            member.name, AlertKind::DamagedData, AlertLevel::Problem,
+            AlertText::tr("%1: %2 links to %3, which is missing, empty or unreadable.")
+                .arg(member.name, link.name, link.target),
+            AlertText::tr("the disk of that directory is not mounted, or its files were lost"),
+            AlertText::tr(
+                "Mount the disk on %1; if the files are lost, switch over if %1 is the leader, then reinitialize %1.")
+                .arg(member.name)));
         found.back().subject = member.name + link.target;
     }
 }

@@ -49,8 +49,8 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
     if (host.has(Role::Postgres)) {
         for (const Mount &mount : dataMounts(project, facts))
             add(facts.mountAt(mount.target), causeOfFilling(facts, mount),
-                AlertText::tr("Free space or enlarge the disk; PostgreSQL stops when it is full. Do not delete files "
-                              "in pg_wal."));
+                AlertText::tr("Free space without deleting files in pg_wal, or enlarge the disk; PostgreSQL stops when "
+                              "it is full."));
     }
     if (host.has(Role::Etcd))
         add(mountOf(etcdDataParent(project), facts), {},
@@ -123,8 +123,8 @@ void addRestoreSpace(const AlertInput &input, std::vector<Alert> &found)
             .arg(names.join(QStringLiteral(", "))),
         AlertText::tr("these filesystems have no reflinks"),
         input.project.withRole(Role::Postgres).size() > 1
-            ? AlertText::tr("Enlarge the disks. Until then, point-in-time recovery is possible only with --in-place.")
-            : AlertText::tr("Enlarge the disks. Until then, point-in-time recovery is not possible on this member.")));
+            ? AlertText::tr("Enlarge the disks; until then, a point-in-time recovery must overwrite the current data.")
+            : AlertText::tr("Enlarge the disks; until then, point-in-time recovery is not possible on this member.")));
 }
 
 } // namespace

@@ -16,7 +16,7 @@ Alert stoppedServiceAlert(const AlertInput &input, const QString &host, const QS
     const UnitFact fact = hostIn(input.facts, host).unit(unit);
     if (fact.load == QLatin1String("not-found"))
         return alertOn(host, kind, level, what, AlertText::tr("the service %1 is not installed").arg(unit),
-                       AlertText::tr("Deploy the project."));
+                       byDeploying(AlertText::tr("Deploy the project.")));
     return alertOn(host, kind, level, what, AlertText::tr("the service %1 is %2").arg(unit, fact.active),
                    AlertText::tr("Check the log of that service, then deploy to start it."));
 }
@@ -42,8 +42,8 @@ void addPoolerFigureAlerts(const AlertSight &sight, const QString &host, int por
                         .arg(host, number, spanText(waited)),
                     AlertText::tr("waiting clients: %1; the pool is exhausted, or PostgreSQL is unavailable")
                         .arg(figures.waiting),
-                    AlertText::tr("Check Activity for long transactions. If there are none and the leader has free "
-                                  "connections, increase pooler.pool_size.")));
+                    AlertText::tr("Look for long transactions, and increase pooler.pool_size only if there are none "
+                                  "and the leader has free connections.")));
     const int clients = figures.active + figures.waiting;
     if (figures.maxClients > 0 && clients >= sight.limits.poolerClientsPercent / 100.0 * figures.maxClients)
         found.push_back(alertOn(host, AlertKind::PoolerClients, AlertLevel::Warning,
@@ -64,7 +64,7 @@ void addAlertsOfPooler(const AlertSight &sight, const QString &host, const Poole
             alertOn(host, AlertKind::PoolerDown, AlertLevel::Problem,
                     AlertText::tr("%1: PgBouncer on port %2 is not responding.").arg(host).arg(pooler.port),
                     AlertText::tr("its service is running, but its admin console did not answer"),
-                    AlertText::tr("Check its log and the load of the host. If it hangs, run systemctl restart %1.")
+                    AlertText::tr("Check its log and the load of the host, and run systemctl restart %1 if it hangs.")
                         .arg(pooler.unit)));
     else
         found.push_back(stoppedServiceAlert(

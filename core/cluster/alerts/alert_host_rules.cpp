@@ -39,22 +39,36 @@ QString missedByClients(const AlertInput &input, const QString &host)
     return {};
 }
 
-void addUnreached(const AlertInput &input, std::vector<Alert> &found)
+Alert unreachedHost(const AlertInput &input, const QString &host, const Error &error)
 {
-    for (auto it = input.failures.cbegin(); it != input.failures.cend(); ++it) {
-        const bool isSilent = it->kind != ErrorKind::Parse && it->kind != ErrorKind::RemoteExit;
-        const QString missed = isSilent ? missedByClients(input, it.key()) : QString();
-        QStringList causes{missed, it->evidence};
-        causes.removeAll({});
-        found.push_back(
-            alertOn(it.key(), AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
-                    isSilent ? AlertText::tr("%1 is unreachable: %2").arg(it.key(), it->what)
-                             : AlertText::tr("Could not read the status of %1: %2").arg(it.key(), it->what),
-                    causes.join(QStringLiteral("; ")),
-                    it->hint.isEmpty()
-                        ? Advice(AlertText::tr("Check that the host is powered on and connected to the network."))
-                        : it->hint));
+    const bool isSilent = error.kind != ErrorKind::Parse && error.kind != ErrorKind::RemoteExit;
+    const Witnesses witnesses = witnessesOf(input.facts, host);
+    const bool isUp = !isSilent || !witnesses.reaching.isEmpty();
+    const QString missed = isUp ? QString() : missedByClients(input, host);
+    QStringList causes{missed, error.evidence};
+    Alert alert = alertOn(host, AlertKind::HostNotReached, missed.isEmpty() ? AlertLevel::Unknown : AlertLevel::Problem,
+                          isSilent ? AlertText::tr("%1 is unreachable: %2").arg(host, error.what)
+                                   : AlertText::tr("Could not read the status of %1: %2").arg(host, error.what),
+                          {}, error.hint);
+    const QString comma = QStringLiteral(", ");
+    if (isSilent && witnesses.confirmLoss()) {
+        alert.level = std::min(alert.level, AlertLevel::Warning);
+        alert.what = AlertText::tr("%1 is down, or cut off from the network.").arg(host);
+        alert.next = {};
+        causes.prepend(AlertText::tr("neither this computer nor %1 can reach it").arg(witnesses.failing.join(comma)));
+    } else if (isUp) {
+        alert.component = FailedPart::Unknown;
+        if (isSilent)
+            causes.prepend(
+                AlertText::tr("the host is up, because %1 can reach it").arg(witnesses.reaching.join(comma)));
     }
+    if (alert.next.isEmpty())
+        alert.next =
+            isUp ? AlertText::tr("Check the SSH server and the load of %1, and this computer’s network.").arg(host)
+                 : AlertText::tr("Check that the host is powered on and connected to the network.");
+    causes.removeAll({});
+    alert.cause = causes.join(QStringLiteral("; "));
+    return alert;
 }
 
 /// Whose clock is wrong is a question of the majority; this computer's own may be.
@@ -77,7 +91,7 @@ void addClocks(const AlertSight &sight, std::vector<Alert> &found)
                 .arg(host.host, seconds(apart), reference->host),
             host.timeSynchronized ? AlertText::tr("the host reports that its clock is synchronized")
                                   : AlertText::tr("the clock is not synchronized by a time service"),
-            AlertText::tr("Set up time synchronization. Clock skew can cause etcd leases and S3 requests to fail.")));
+            AlertText::tr("Set up time synchronization; clock skew can cause etcd leases and S3 requests to fail.")));
     }
     if (const qint64 ours = reference->clockSkew; std::llabs(ours) > sight.limits.clockWarning)
         found.push_back(alertOn({}, AlertKind::ClockSkew, AlertLevel::Warning,
@@ -101,14 +115,13 @@ void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
                            .arg(certificate.host, certificate.file, spanText(left))
                      : AlertText::tr("%1: certificate %2 has expired.").arg(certificate.host, certificate.file),
             {},
-            certificate.isCompany
-                ? advise(
-                    AlertText::tr(
-                        "Request and import new certificates with %1, then deploy. Replication also depends on them."),
-                    {taskCommand(TaskId::Certificates)})
-                : Advice(certificate.isOwn
-                             ? AlertText::tr("Deploy again to renew the certificate.")
-                             : AlertText::tr("Add a new certificate to the project, then deploy again.")));
+            certificate.isCompany ? withCommand(
+                AlertText::tr("Request and import new certificates, then deploy; replication also depends on them."),
+                taskCommand(TaskId::Certificates))
+                                  : byDeploying(
+                                      certificate.isOwn
+                                          ? AlertText::tr("Deploy again to renew the certificate.")
+                                          : AlertText::tr("Add a new certificate to the project, then deploy again.")));
         alert.subject = certificate.host + certificate.file;
         found.push_back(alert);
     }
@@ -119,7 +132,8 @@ void addCertificates(const AlertSight &sight, std::vector<Alert> &found)
 void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found)
 {
     const AlertInput &input = sight.input;
-    addUnreached(input, found);
+    for (const auto &[host, error] : input.failures.asKeyValueRange())
+        found.push_back(unreachedHost(input, host, error));
     addClocks(sight, found);
     addCertificates(sight, found);
 }

@@ -15,11 +15,12 @@ Alert withheldSlotAlert(const LogicalSlot &slot, bool exists)
                 AlertText::tr("Replication slot %1 of database %2 is withheld.").arg(slot.name, slot.database),
                 AlertText::tr("after a restore, upgrade, rollback or site promotion, its consumer would have skipped "
                               "rows without an error"),
-                advise(AlertText::tr("Reset the consumer, and then run %1."),
-                       {taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name)}));
+                withCommand(AlertText::tr("Reset the consumer, and then release the slot."),
+                            taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name)));
     if (exists) { // recover has reverted an interrupted restore, or the consumer has created the slot
         alert.cause = AlertText::tr("it exists on the leader, but does not move to a new one");
-        alert.next = advise(AlertText::tr("Run %1."), {taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name)});
+        alert.next =
+            withCommand(AlertText::tr("Release the slot."), taskCommand(TaskId::ReleaseSlots, "PROJECT %1", slot.name));
     }
     alert.subject = slot.name;
     return alert;
@@ -28,7 +29,7 @@ Alert withheldSlotAlert(const LogicalSlot &slot, bool exists)
 Alert failingSubscriptionAlert(const QString &leader, const QString &subject, const QString &what, const QString &cause)
 {
     Alert alert = alertOn(leader, AlertKind::SubscriptionFailing, AlertLevel::Warning, what, cause,
-                          AlertText::tr("Check the PostgreSQL log on %1. Until the subscription runs, its "
+                          AlertText::tr("Check the PostgreSQL log on %1; until the subscription runs, its "
                                         "publisher retains WAL.")
                               .arg(leader));
     alert.subject = subject;

@@ -13,6 +13,8 @@ namespace howdah {
 
 namespace {
 
+constexpr int settlingSeconds = 90;
+
 /// What holds a replica back, as far as its own activity shows it.
 QString causeOfLag(const HostFacts &facts, const AlertLimits &limits)
 {
@@ -57,9 +59,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
             member.name, AlertKind::Lag, AlertLevel::Warning,
             AlertText::tr("%1 is not receiving WAL, although it reports that it is streaming.").arg(member.name),
             AlertText::tr("no member has a replication connection from this replica; queries on it return stale data"),
-            AlertText::tr("The replica should reconnect within a minute. If it does not, check the network and the "
-                          "PostgreSQL log on %1.")
-                .arg(member.name)));
+            AlertText::tr("Check the network and the PostgreSQL log on %1.").arg(member.name)));
     if (behind <= limit || member.name == status.leader
         || (live && live->replayPaused)) // which has an alert of its own
         return;
@@ -69,16 +69,16 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
     if (followsNobody(status, member, sight.input.facts)) {
         alert.cause = AlertText::tr("the replica is not streaming: it is restoring WAL from the archive, cannot reach "
                                     "the leader, or has diverged");
-        alert.next = AlertText::tr("If the replica does not catch up, check the PostgreSQL log on %1. If the log "
-                                   "reports unavailable WAL or an incorrect prev-link, reinitialize the replica.")
+        alert.next = AlertText::tr("Check the PostgreSQL log on %1, and reinitialize the replica only if the log "
+                                   "reports unavailable WAL or an incorrect prev-link.")
                          .arg(member.name);
     } else if (member.lag.value_or(behind) > limit) {
-        alert.next = AlertText::tr("A replica that lags by more than %1 is not a failover candidate. Check its disks, "
-                                   "network and long-running queries.")
+        alert.next = AlertText::tr("Check its disks, network and long-running queries; a replica that lags by more "
+                                   "than %1 is not a failover candidate.")
                          .arg(bytesText(limit));
     } else {
-        alert.next = AlertText::tr("The replica has received the WAL and can be promoted, but its queries return stale "
-                                   "data until replay catches up. Check it for long-running queries.");
+        alert.next = AlertText::tr("Check the replica for long-running queries; it can be promoted, but returns stale "
+                                   "data until replay catches up.");
     }
     found.push_back(alert);
 }
@@ -94,16 +94,18 @@ void addSecondWriter(const AlertSight &sight, const MemberStatus &member, std::v
                     : AlertText::tr("Patroni on this member is not running and has not demoted PostgreSQL");
     else if (status.paused)
         cause = AlertText::tr("Patroni does not demote a primary while the cluster is paused");
-    found.push_back(
-        alertOn(member.name, AlertKind::SecondWriter, AlertLevel::Problem,
-                status.leader.isEmpty()
-                    ? AlertText::tr("Split-brain: %1 is accepting writes, and so is another member.").arg(member.name)
-                    : AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
-                          .arg(member.name, status.leader),
-                cause,
-                advise(AlertText::tr("Stop the member now: %1. Its data is not changed; save any rows that exist only "
-                                     "there before you start it again."),
-                       {taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name)})));
+    found.push_back(alertOn(
+        member.name, AlertKind::SecondWriter, AlertLevel::Problem,
+        status.leader.isEmpty()
+            ? AlertText::tr("Split-brain: %1 is accepting writes, and so is another member.").arg(member.name)
+            : AlertText::tr("Split-brain: %1 is accepting writes, although %2 is the leader.")
+                  .arg(member.name, status.leader),
+        cause,
+        withCommand(AlertText::tr("Stop %1 now, and save any rows that exist only there before you start it again.")
+                        .arg(member.name),
+                    taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name))));
+    if (!facts.patroni)
+        found.back().component = FailedPart::Patroni;
 }
 
 void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -118,9 +120,8 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
             alertOn(member.name, AlertKind::MemberMissing, AlertLevel::Problem,
                     AlertText::tr("Patroni on %1 is running but not responding.").arg(member.name),
                     AlertText::tr("PostgreSQL on this member keeps its current state and is no longer managed"),
-                    advise(AlertText::tr("Restart Patroni: %1, then %2."),
-                           {taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name),
-                            taskCommand(TaskId::Start, "PROJECT %1 patroni", member.name)})));
+                    withCommand(AlertText::tr("Stop Patroni on %1, then start it again.").arg(member.name),
+                                taskCommand(TaskId::Stop, "PROJECT %1 patroni", member.name))));
         return;
     }
     const QString words = lastWordsOf(sight.input, member.name);
@@ -132,7 +133,11 @@ void addMissing(const AlertSight &sight, const MemberStatus &member, std::vector
                 : !listed        ? QString()
                 : facts.patroni  ? AlertText::tr("Patroni on this host is responding")
                                  : AlertText::tr("Patroni on this host is not responding"),
-                AlertText::tr("Check the Patroni log on %1, then start the Patroni service.").arg(member.name)));
+                facts.patroni
+                    ? AlertText::tr("Find the reason in the Patroni log on %1.").arg(member.name)
+                    : AlertText::tr("Check the Patroni log on %1, then start the Patroni service.").arg(member.name)));
+    if (facts.patroni)
+        found.back().component = FailedPart::Unknown;
 }
 
 Alert stateAlert(const AlertInput &input, const MemberStatus &member)
@@ -142,20 +147,24 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
             member.name, AlertKind::MemberState, AlertLevel::Warning,
             AlertText::tr("Patroni is rewinding the data of %1.").arg(member.name),
             AlertText::tr("a former leader needs pg_rewind before it can follow the new one"),
-            AlertText::tr("Wait. Do not stop Patroni there: an interrupted pg_rewind leaves unusable data."));
+            AlertText::tr(
+                "Follow it in the log, and do not stop Patroni: an interrupted pg_rewind leaves unusable data."));
     const bool isIdle = waitsForTheNextWrite(input.facts, member, input.status.leader);
     if (const std::optional<Alert> explained = explainedOutage(input, member); explained && !isIdle)
         return *explained;
     const bool failed = member.state.hasFailed() || member.state.hasCrashed();
-    return alertOn(
+    Alert alert = alertOn(
         member.name, AlertKind::MemberState, failed ? AlertLevel::Problem : AlertLevel::Warning,
         AlertText::tr("PostgreSQL on %1 is not accepting connections (state: %2).").arg(member.name, member.state),
         isIdle
             ? AlertText::tr("after pg_rewind, the replica is waiting for the next write on the leader, which is idle")
             : lastWordsOf(input, member.name),
-        isIdle   ? AlertText::tr("Generate WAL on %1, for example with SELECT txid_current().").arg(input.status.leader)
-        : failed ? AlertText::tr("Check the Patroni and PostgreSQL logs on %1.").arg(member.name)
-                 : AlertText::tr("Wait. If the state does not change, check the member’s logs."));
+        isIdle ? AlertText::tr("Generate WAL on %1, for example with SELECT txid_current().").arg(input.status.leader)
+               : AlertText::tr("Check the Patroni and PostgreSQL logs on %1.").arg(member.name));
+    if (!failed && !isIdle)
+        alert.patience =
+            patienceWith(input, member.name, settlingSeconds, AlertText::tr("Wait until %1 for the member to start."));
+    return alert;
 }
 
 void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
@@ -188,10 +197,13 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         found.push_back(stateAlert(sight.input, member));
     const std::size_t before = found.size();
     addLag(sight, member, found);
-    if (member.state.isInArchiveRecovery() && found.size() == before)
+    if (member.state.isInArchiveRecovery() && found.size() == before) {
         found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
                                 AlertText::tr("%1 is not streaming (state: in archive recovery).").arg(member.name), {},
-                                AlertText::tr("Wait. If the state does not change, check the member’s logs.")));
+                                AlertText::tr("Check the network and the PostgreSQL log on %1.").arg(member.name)));
+        found.back().patience = patienceWith(sight.input, member.name, settlingSeconds,
+                                             AlertText::tr("Wait until %1 for the replica to reconnect."));
+    }
     if (member.pendingRestart)
         found.push_back(alertOn(member.name, AlertKind::PendingRestart, AlertLevel::Warning,
                                 AlertText::tr("%1 has a pending restart.").arg(member.name),
@@ -215,12 +227,11 @@ void addAhead(const AlertSight &sight, std::vector<Alert> &found)
             AlertText::tr("%1 has diverged: it is %2 ahead of the leader.").arg(member.name, bytesText(*member.ahead)),
             AlertText::tr("the member has written its own WAL and is not replicating; if the leader fails now, it is "
                           "promoted without the latest commits"),
-            othersFollow
-                ? advise(AlertText::tr("Reinitialize the member now: %1."),
-                         {taskCommand(TaskId::Reinit, "PROJECT %1", member.name)})
-                : Advice(AlertText::tr("No other replica is following the leader, so this member may have the only "
-                                       "copy of the latest commits. Compare the data before you reinitialize %1.")
-                             .arg(member.name))));
+            othersFollow ? withCommand(AlertText::tr("Reinitialize the member now."),
+                                       taskCommand(TaskId::Reinit, "PROJECT %1", member.name))
+                         : Advice(AlertText::tr("Compare the data before you reinitialize %1, which may have the only "
+                                                "copy of the latest commits.")
+                                      .arg(member.name))));
     }
 }
 
@@ -261,8 +272,8 @@ void addTimelines(const AlertSight &sight, std::vector<Alert> &found)
                             .arg(leader->timeline),
                         AlertText::tr("the replica did not follow the last leader change; if the old leader crashed, "
                                       "it may be waiting for the rest of an incomplete WAL record"),
-                        AlertText::tr("If the cluster is idle, run SELECT txid_current(), pg_switch_wal() on %1 "
-                                      "several times. If %2 stays on the old timeline, reinitialize it.")
+                        AlertText::tr("Reinitialize %2 only if it stays on the old timeline after you have run SELECT "
+                                      "txid_current(), pg_switch_wal() on %1 several times.")
                             .arg(leader->name, member.name)));
     }
 }

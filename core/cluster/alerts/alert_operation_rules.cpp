@@ -43,6 +43,7 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case NotDeployed:
     case NotInProject:
     case HostNotReached:
+    case Network:
     case QuorumLost:
     case QuorumWeak:
     case StoreSilent:
@@ -125,9 +126,9 @@ Advice adviceFor(const ClusterOperation &operation)
     if (operation.isRunning)
         return AlertText::tr("Wait until the operation has finished.");
     if (operation.kind == u"deploy")
-        return AlertText::tr("Deploy again to resume it; if it has failed, correct the project first. If a host was "
-                             "being removed, repeat its removal instead.");
-    return advise(AlertText::tr("To resume it, run %1 again."), {taskCommand(TaskId::Upgrade)});
+        return AlertText::tr("Deploy again, after correcting the project if the deployment has failed, or repeat the "
+                             "removal if a host was being removed.");
+    return withCommand(AlertText::tr("Resume the operation."), taskCommand(TaskId::Upgrade, "PROJECT"));
 }
 
 } // namespace
@@ -143,18 +144,18 @@ void addMigration(const AlertInput &input, std::vector<Alert> &found)
     const AlertLevel level = migration->isRunning || isReady ? AlertLevel::Notice
                              : stopsClients                  ? AlertLevel::Problem
                                                              : AlertLevel::Warning;
-    Advice next =
-        advise(AlertText::tr("Complete it with %1, or abort it."), {taskCommand(TaskId::Migrate, "PROJECT cutover")});
+    Advice next = withCommand(AlertText::tr("Complete the migration, or abort it."),
+                              taskCommand(TaskId::Migrate, "PROJECT cutover"));
     if (migration->isRunning)
         next = AlertText::tr("Wait until the operation has finished.");
     else if (migration->phase == Copying)
-        next =
-            advise(AlertText::tr("Continue it with %1, or abort it."), {taskCommand(TaskId::Migrate, "PROJECT start")});
+        next = withCommand(AlertText::tr("Continue the migration, or abort it."),
+                           taskCommand(TaskId::Migrate, "PROJECT start"));
     else if (migration->phase == Ready && !isReady)
-        next =
-            advise(AlertText::tr(
-                       "Check the source and the leader's log. If the slot is lost, run %1, or abort the migration."),
-                   {taskCommand(TaskId::Migrate, "PROJECT start --replace")});
+        next = withCommand(
+            AlertText::tr(
+                "Check the source and the leader's log, and start the migration again only if the slot is lost."),
+            taskCommand(TaskId::Migrate, "PROJECT start --replace"));
     // The cutover compares the data, so a failover loses no row unnoticed.
     const QString prefix = migration->request.value(u"prefix").toString() + u'_';
     std::erase_if(found, [&](const Alert &alert) {
@@ -176,7 +177,9 @@ void addOperation(const AlertInput &input, std::vector<Alert> &found)
                         && alert.since.isValid() && alert.since.secsTo(input.now) < input.status.patroni.ttl;
         if (alert.isExpected)
             alert.next =
-                joinAdvice({AlertText::tr("The operation can also cause this kind of alert."), adviceFor(*operation)});
+                operation->isRunning
+                    ? Advice(AlertText::tr("Wait until the operation has finished, because it can cause this alert."))
+                    : adviceFor(*operation);
     }
     const AlertLevel level = operation->isRunning                          ? AlertLevel::Notice
                              : operation->reach == OperationReach::Nothing ? AlertLevel::Warning

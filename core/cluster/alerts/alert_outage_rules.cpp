@@ -53,12 +53,14 @@ std::optional<Alert> unmountedMember(const AlertInput &input, const QString &hos
     const QString mountPoint = unmountedDataDisk(input.project, possibleDataDirectories(input.project, facts), facts);
     if (mountPoint.isEmpty())
         return std::nullopt;
-    return alertOn(
+    Alert alert = alertOn(
         host, AlertKind::MemberMissing, AlertLevel::Problem,
         AlertText::tr("PostgreSQL cannot start on %1: %2 is not mounted.").arg(host, mountPoint),
         AlertText::tr(
             "part of the member's data is on that disk, which was unmounted or was not available in time at boot"),
         unmountedDiskAdvice(host, mountPoint, !unmountedFstabEntry(mountPoint, facts).isEmpty()));
+    alert.component = FailedPart::Disk;
+    return alert;
 }
 
 std::optional<Alert> firstUnmountedMember(const AlertInput &input)
@@ -79,14 +81,17 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
     const auto problem = [&](const QString &what, const Advice &next) {
         return alertOn(member.name, AlertKind::MemberState, AlertLevel::Problem, what, words, next);
     };
-    if (const QString full = fullDataDisk(input.project, facts); !full.isEmpty())
-        return problem(AlertText::tr("PostgreSQL is down on %1: %2 is full.").arg(member.name, full),
-                       fullDiskAdvice(member.name, full, successorWithSpace(input, member.name)));
+    if (const QString full = fullDataDisk(input.project, facts); !full.isEmpty()) {
+        Alert alert = problem(AlertText::tr("PostgreSQL is down on %1: %2 is full.").arg(member.name, full),
+                              fullDiskAdvice(member.name, full, successorWithSpace(input, member.name)));
+        alert.component = FailedPart::Disk;
+        return alert;
+    }
     if (input.status.paused && member.state.isStopped())
         return problem(
             AlertText::tr("PostgreSQL is stopped on %1, and Patroni does not start it while the cluster is paused.")
                 .arg(member.name),
-            advise(AlertText::tr("Resume automatic failover with %1."), {taskCommand(TaskId::Resume, "PROJECT")}));
+            withCommand(AlertText::tr("Resume automatic failover."), taskCommand(TaskId::Resume, "PROJECT")));
     if (!facts.lastWords.contains(input.project.patroniUnit()))
         return std::nullopt;
     // The startup process reports this when it replays CREATE TABLESPACE.
@@ -97,7 +102,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
             AlertText::tr("PostgreSQL is down on %1: the tablespace directory %2 is missing.")
                 .arg(member.name, directory),
             AlertText::tr("On %1, mount the disk for that directory, and run: sudo install -d -o postgres -g postgres "
-                          "-m 700 %2. Patroni then starts PostgreSQL again.")
+                          "-m 700 %2.")
                 .arg(member.name, shellQuoted(directory)));
     // Patroni tries pg_rewind once. One that fails halfway, for example on a full disk, leaves data that never starts.
     static const QRegularExpression diverged(QStringLiteral(
@@ -105,17 +110,16 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
     if (words.contains(diverged) && !input.status.leader.isEmpty() && input.status.leader != member.name)
         return alertOn(member.name, AlertKind::Timeline, AlertLevel::Problem,
                        AlertText::tr("%1 has diverged, and Patroni has not rewound it.").arg(member.name), words,
-                       advise(AlertText::tr("Reinitialize the member now: %1."),
-                              {taskCommand(TaskId::Reinit, "PROJECT %1", member.name)}));
+                       withCommand(AlertText::tr("Reinitialize the member now."),
+                                   taskCommand(TaskId::Reinit, "PROJECT %1", member.name)));
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
     return problem(
         AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),
         input.status.paused
-            ? advise(AlertText::tr("Fix the error, then resume automatic failover: %1."),
-                     {taskCommand(TaskId::Resume, "PROJECT")})
-            : advise(
-                AlertText::tr("Fix the error; Patroni keeps trying to start PostgreSQL. For the full log, run %1."),
-                {taskCommand(TaskId::Logs, "PROJECT %1", member.name)}));
+            ? withCommand(AlertText::tr("Fix the error, then resume automatic failover."),
+                          taskCommand(TaskId::Resume, "PROJECT"))
+            : withCommand(AlertText::tr("Fix the error in the log; Patroni keeps trying to start PostgreSQL."),
+                          taskCommand(TaskId::Logs, "PROJECT %1", member.name)));
 }
 
 } // namespace howdah

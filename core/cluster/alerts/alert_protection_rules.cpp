@@ -22,12 +22,11 @@ void addLoginFailure(const QString &member, const LoginFailure &failure, std::ve
     const QString what = failure.role == u"rewinder"
                              ? AlertText::tr("%1 cannot work as %2 on %3, so a former leader could not rejoin.")
                              : AlertText::tr("%1 cannot connect as %2 to %3, so a replica could not resume streaming.");
-    found.push_back(alertOn(
-        member, AlertKind::LoginFails, AlertLevel::Problem, what.arg(member, failure.role, failure.member),
-        failure.error,
-        advise(AlertText::tr("Run %1, which restores the role's password, privileges and access rules. If the error "
-                             "names a limit or the network, correct that instead."),
-               {taskCommand(TaskId::Deploy)})));
+    found.push_back(alertOn(member, AlertKind::LoginFails, AlertLevel::Problem,
+                            what.arg(member, failure.role, failure.member), failure.error,
+                            byDeploying(AlertText::tr("Deploy to restore the role's password, privileges and access "
+                                                      "rules, unless the error names a limit or the network."))));
+    found.back().dependsOn = QStringList{failure.member};
     found.back().subject = subject;
 }
 
@@ -45,8 +44,8 @@ void addFailedBackup(const AlertInput &input, const QString &member, const Faile
         member, AlertKind::BackupFailed, AlertLevel::Warning,
         AlertText::tr("Backups: the %1 backup on %2 failed at %3.").arg(failed.type, member, momentText(failed.time)),
         failed.error,
-        advise(AlertText::tr("Correct the cause, and repeat the backup with %1."),
-               {taskCommand(TaskId::Backup, arguments)}));
+        withCommand(AlertText::tr("Correct the cause, and repeat the backup."),
+                    taskCommand(TaskId::Backup, arguments)));
     alert.subject = member + u'/' + failed.type;
     alert.since = failed.time;
     addForRepository(input.project, failed.repository, {alert}, found);
@@ -62,7 +61,8 @@ void addMissingDatabases(const AlertInput &input, std::vector<Alert> &found)
         found.push_back(alertOn(
             {}, AlertKind::DatabaseMissing, AlertLevel::Notice,
             AlertText::tr("Database %1 is in the project, but not in the cluster.").arg(database.name), {},
-            AlertText::tr("A deployment creates it empty. If it was renamed or dropped, correct the project first.")));
+            AlertText::tr(
+                "If it was renamed or dropped, correct the project; otherwise a deployment creates it empty.")));
         found.back().subject = database.name;
     }
 }
@@ -86,7 +86,7 @@ void addProtectionAlerts(const AlertSight &sight, std::vector<Alert> &found)
                 member.name == input.status.leader
                     ? AlertText::tr("Patroni cannot create it, so its consumer cannot connect")
                     : AlertText::tr("Patroni has not copied it, so its consumer would lose changes after a failover"),
-                AlertText::tr("Check Patroni's log on the leader and on %1. The slot's database and plugin must exist, "
+                AlertText::tr("Check Patroni's log on the leader and on %1; the slot's database and plugin must exist, "
                               "and max_replication_slots must have room.")
                     .arg(member.name)));
             found.back().subject = member.name + u'/' + slot;

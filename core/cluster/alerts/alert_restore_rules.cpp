@@ -10,10 +10,9 @@ namespace {
 
 Advice takeFullBackup(int repository)
 {
-    if (repository == 2)
-        return advise(AlertText::tr("Take a full backup now: %1."),
-                      {taskCommand(TaskId::Backup, "PROJECT --type full --repo 2")});
-    return advise(AlertText::tr("Take a full backup now: %1."), {taskCommand(TaskId::Backup, "PROJECT --type full")});
+    return withCommand(
+        AlertText::tr("Take a full backup now."),
+        taskCommand(TaskId::Backup, repository == 2 ? "PROJECT --type full --repo 2" : "PROJECT --type full"));
 }
 
 void addMissingWal(const ArchiveCheck &archive, int repository, std::vector<Alert> &found)
@@ -35,11 +34,12 @@ void addMissingWal(const ArchiveCheck &archive, int repository, std::vector<Aler
                 .arg(archive.backup),
             AlertText::tr("a restore stops at the gap and loses all later transactions"), takeFullBackup(repository)));
     if (archive.partial) {
-        found.push_back(
-            alertOn({}, AlertKind::CheckIncomplete, AlertLevel::Notice,
-                    AlertText::tr("Backups: not all WAL has been checked for gaps yet."),
-                    AlertText::tr("more than 128 GiB of WAL has been written since backup %1").arg(archive.backup),
-                    AlertText::tr("Each check covers up to 96 GiB more. Incremental backups also shorten a restore.")));
+        found.push_back(alertOn(
+            {}, AlertKind::CheckIncomplete, AlertLevel::Notice,
+            AlertText::tr("Backups: not all WAL has been checked for gaps yet."),
+            AlertText::tr("more than 128 GiB of WAL has been written since backup %1").arg(archive.backup),
+            AlertText::tr(
+                "Take incremental backups, which also shorten a restore; each check covers up to 96 GiB more.")));
         found.back().subject = QStringLiteral("wal");
     }
 }
@@ -66,15 +66,13 @@ void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive
             .arg(timeline),
         AlertText::tr("another server, such as a restore test, was promoted with archiving on; restores and restarted "
                       "replicas may follow its timeline"),
-        joinAdvice(
-            {hasCandidate && archive.promotionSkipsThem
-                 ? advise(AlertText::tr("Stop that server. Then switch over (%1), which starts a later timeline."),
-                          {taskCommand(TaskId::Switchover, "PROJECT")})
-                 : Advice(AlertText::tr(
-                              "Stop that server. Then move the history files and directories of timeline %1 and later "
+        hasCandidate && archive.promotionSkipsThem
+            ? withCommand(AlertText::tr("Stop that server, then switch over to start a later timeline."),
+                          taskCommand(TaskId::Switchover, "PROJECT"))
+            : Advice(
+                AlertText::tr("Stop that server, then move the history files and directories of timeline %1 and later "
                               "out of %2 in the repository, and remove those history files from pg_wal on each member.")
-                              .arg(first, archive.path)),
-             AlertText::tr("Afterwards, restart Patroni on any replica that is stuck in startup.")})));
+                    .arg(first, archive.path))));
 }
 
 void addRepositoryChecks(const ClusterStatus &status, const HostFacts &leader, const HealthFacts &health,

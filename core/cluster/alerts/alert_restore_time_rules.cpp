@@ -11,14 +11,14 @@ namespace {
 QString wayToObjective(const AlertInput &input, const RestoreEstimate &estimate, qint64 objective)
 {
     if (estimate.withoutWal >= objective)
-        return AlertText::tr("The data files alone take %1, so no schedule meets the objective. Use faster disks or a "
-                             "closer repository, or raise the objective.")
+        return AlertText::tr(
+                   "Use faster disks or a closer repository, or raise the objective: the data files alone take %1.")
             .arg(spanText(estimate.withoutWal));
     const QString schedule = scheduleForObjective(estimate, walRate(input.status, input.now).value_or(0), objective);
     if (schedule.isEmpty())
         return AlertText::tr(
-            "Take a backup now. At the recent WAL rate, even hourly backups do not meet the objective.");
-    return AlertText::tr("Take a backup now. At the recent WAL rate, %1: \"%2\" meets the objective.")
+            "Take a backup now; at the recent WAL rate, even hourly backups do not meet the objective.");
+    return AlertText::tr("Take a backup now; at the recent WAL rate, %1: \"%2\" meets the objective.")
         .arg(repositoryOf(input.project, estimate.repository).key("incremental_schedule"), schedule);
 }
 

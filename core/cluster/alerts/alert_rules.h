@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/base/task_table.h"
 #include "core/cluster/alerts/alerts.h"
 
 #include <QCoreApplication>
@@ -28,6 +29,32 @@ struct AlertSight {
     return {kind, level, host, host, what, cause, next, {}, false};
 }
 
+[[nodiscard]] inline Alert about(AlertKind kind, AlertLevel level, const QString &what, const QString &cause,
+                                 const Advice &next)
+{
+    return alertOn({}, kind, level, what, cause, next);
+}
+
+/// Whether every host with this role has answered or failed.
+[[nodiscard]] bool wereAllAsked(const AlertInput &input, Role role);
+
+[[nodiscard]] inline Advice byDeploying(const QString &sentence)
+{
+    return withCommand(sentence, taskCommand(TaskId::Deploy, "PROJECT"));
+}
+
+/// Counted from the last change of this member or of the leader that a load balancer or the member itself reports.
+[[nodiscard]] Patience patienceWith(const AlertInput &input, const QString &member, int seconds,
+                                    const QString &sentence);
+
+/// What the members find when they connect to a host that this computer does not reach.
+struct Witnesses {
+    QStringList reaching;
+    QStringList failing;
+    [[nodiscard]] bool confirmLoss() const { return reaching.isEmpty() && !failing.isEmpty(); }
+};
+[[nodiscard]] Witnesses witnessesOf(const ClusterFacts &facts, const QString &host);
+
 /// "pg2 says: FATAL: …"; "" = the services there that do not serve say nothing of a failure.
 [[nodiscard]] QString lastWordsOf(const AlertInput &input, const QString &host);
 /// The other server that has PostgreSQL's port on this member; "" = none.
@@ -55,6 +82,8 @@ struct DiskUsage {
 [[nodiscard]] std::optional<Alert> notDeployed(const AlertInput &input);
 /// What the member checks report: stalls, fences and unarchived WAL.
 void addMemberReports(const AlertSight &sight, std::vector<Alert> &found);
+/// Partitions, blocked ports and packet loss between the hosts that answer.
+void addNetworkAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addLeadership(const AlertSight &sight, std::vector<Alert> &found);
 /// Members that Patroni lists and the project lacks.
 void addNotInProject(const AlertSight &sight, std::vector<Alert> &found);
@@ -90,7 +119,7 @@ void addServers(const AlertSight &sight, std::vector<Alert> &found);
 /// Members whose Patroni requires a watchdog and cannot use one.
 void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found);
 [[nodiscard]] bool noCandidateHasWatchdog(const ClusterStatus &status);
-[[nodiscard]] QString watchdogRemedy(const ClusterStatus &status);
+[[nodiscard]] Advice watchdogRemedy(const ClusterStatus &status);
 void addBalancers(const AlertSight &sight, std::vector<Alert> &found);
 void addPoolerAlerts(const AlertSight &sight, std::vector<Alert> &found);
 void addVirtualIpAlerts(const AlertSight &sight, std::vector<Alert> &found);

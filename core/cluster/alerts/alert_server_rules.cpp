@@ -16,13 +16,13 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
         std::any_of(rivals.begin(), rivals.end(), [](const PackagedCluster &rival) { return rival.runs; });
     const QString stranger = portRivalOn(sight.input, member.name);
     if (!stranger.isEmpty() && !member.state.acceptsConnections()) {
-        found.push_back(alertOn(
-            member.name, AlertKind::PortTaken, AlertLevel::Problem,
-            AlertText::tr("%1 cannot start: port %3 is in use by %2.").arg(member.name, stranger).arg(port),
-            AlertText::tr("that server does not belong to this cluster"),
-            isDebians
-                ? AlertText::tr("Deploy again to stop the conflicting server and disable it at boot. Its data is kept.")
-                : AlertText::tr("Stop the conflicting server and disable it at boot.")));
+        found.push_back(
+            alertOn(member.name, AlertKind::PortTaken, AlertLevel::Problem,
+                    AlertText::tr("%1 cannot start: port %3 is in use by %2.").arg(member.name, stranger).arg(port),
+                    AlertText::tr("that server does not belong to this cluster"),
+                    isDebians ? byDeploying(AlertText::tr(
+                        "Deploy again to stop the conflicting server and disable it at boot; its data is kept."))
+                              : Advice(AlertText::tr("Stop the conflicting server and disable it at boot."))));
         return;
     }
     for (const PackagedCluster &rival : rivals)
@@ -32,7 +32,7 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
                 .arg(member.name, rival.name)
                 .arg(port),
             AlertText::tr("Debian starts that server first, which prevents this cluster’s server from starting"),
-            AlertText::tr("Deploy again to disable the conflicting server. Its data is kept.")));
+            byDeploying(AlertText::tr("Deploy again to disable the conflicting server; its data is kept."))));
 }
 
 /// What runs now and would not after a power cut.
@@ -49,7 +49,7 @@ void addBoot(const Project &project, const Host &host, const HostFacts &facts, s
         found.push_back(alertOn(host.name, AlertKind::NotAtBoot, AlertLevel::Warning,
                                 AlertText::tr("%1: %2 is not enabled at boot.").arg(host.name, name),
                                 AlertText::tr("the unit was disabled; it keeps running only until the next reboot"),
-                                AlertText::tr("Deploy again to enable it.")));
+                                byDeploying(AlertText::tr("Deploy again to enable it."))));
         found.back().subject = host.name + name;
     }
 }

@@ -44,7 +44,7 @@ Alert alertOf(const std::vector<UnmetSetting> &settings)
                   .arg(first.member, first.name)
         : first.why == Why::Overridden
             ? AlertText::tr("Deploy to revert the change, or add the value to the project to apply it to all members.")
-            : AlertText::tr("Correct the value in the project, where invalid values are marked, then deploy.");
+            : AlertText::tr("Correct the value in the project, then deploy.");
     return alert;
 }
 

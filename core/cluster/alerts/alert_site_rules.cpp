@@ -8,38 +8,34 @@ namespace howdah {
 
 namespace {
 
-Alert aboutSites(AlertKind kind, AlertLevel level, const QString &what, const QString &cause, const Advice &next)
-{
-    return {kind, level, {}, {}, what, cause, next, {}, false};
-}
-
 Alert detachedSite(const SiteStatus &site, const QString &own)
 {
     const bool isStandby = site.role == SiteRole::Standby;
-    return aboutSites(
+    return about(
         AlertKind::SiteDetached, AlertLevel::Warning,
         site.detached == u"fenced"
             ? AlertText::tr("%1 is fenced and accepts no writes, because %2 has been promoted.").arg(own, site.peer)
             : AlertText::tr("%1 no longer follows %2, so there is no standby site.")
                   .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
         AlertText::tr("their data has diverged in a promotion, a restore or a major upgrade"),
-        advise(AlertText::tr("Keep clients away from %1, which has old data. Make it the standby site again with %2."),
-               {isStandby ? own : site.peer, taskCommand(TaskId::SiteRejoin)}));
+        withCommand(AlertText::tr("Keep clients away from %1, which has old data, and make it the standby site again.")
+                        .arg(isStandby ? own : site.peer),
+                    taskCommand(TaskId::SiteRejoin)));
 }
 
 Alert disconnectedSite(const SiteStatus &site, const QString &own)
 {
     const bool isStandby = site.role == SiteRole::Standby;
     const bool isLost = isStandby && site.peerLeader.isEmpty();
-    return aboutSites(
+    return about(
         AlertKind::SiteDisconnected, isLost ? AlertLevel::Problem : AlertLevel::Warning,
         AlertText::tr("The standby site %1 is not streaming from %2.")
             .arg(isStandby ? own : site.peer, isStandby ? site.peer : own),
         site.peerMembers.isEmpty()  ? AlertText::tr("no member of %1 is responding").arg(site.peer)
         : site.peerLeader.isEmpty() ? AlertText::tr("%1 has no leader").arg(site.peer)
                                     : AlertText::tr("it receives only archived WAL, or nothing"),
-        isLost ? advise(AlertText::tr("Check %1. Only if it is lost, promote this site with %2."),
-                        {site.peer, taskCommand(TaskId::SitePromote)})
+        isLost ? withCommand(AlertText::tr("Check %1, and promote this site only if that one is lost.").arg(site.peer),
+                             taskCommand(TaskId::SitePromote))
                : Advice(AlertText::tr("Check the network between the sites, and the log of the standby leader.")));
 }
 
@@ -82,46 +78,48 @@ void addSiteAlerts(const AlertSight &sight, std::vector<Alert> &found)
         });
 
     if (holds("two-writers"))
-        found.push_back(aboutSites(AlertKind::SiteTwoWriters, AlertLevel::Problem,
-                                   AlertText::tr("Both %1 and %2 accept writes.").arg(own, site.peer), {},
-                                   AlertText::tr("Stop the clients of the site that should be the standby, and its "
-                                                 "members. See Standby site in the manual.")));
+        found.push_back(
+            about(AlertKind::SiteTwoWriters, AlertLevel::Problem,
+                  AlertText::tr("Both %1 and %2 accept writes.").arg(own, site.peer), {},
+                  AlertText::tr("Stop the clients of the site that should be the standby, and its members.")));
     if (holds("unconfirmed"))
-        found.push_back(aboutSites(
+        found.push_back(about(
             AlertKind::SiteUnconfirmed, AlertLevel::Problem,
             AlertText::tr("%1 is read-only, because it cannot confirm that it is still the primary site.").arg(own),
             AlertText::tr("all its members have rebooted, and %1 does not respond as a standby site").arg(site.peer),
-            advise(AlertText::tr("Restore the connection to %1. If you know that nobody has promoted it, run %2."),
-                   {site.peer, taskCommand(TaskId::SiteRelease)})));
+            withCommand(AlertText::tr("Restore the connection to %1, or release this site if you know that nobody has "
+                                      "promoted the other.")
+                            .arg(site.peer),
+                        taskCommand(TaskId::SiteRelease))));
     if (holds("detached"))
         found.push_back(detachedSite(site, own));
     else if (holds("switching") || !site.switchLeader.isEmpty())
-        found.push_back(aboutSites(
-            AlertKind::SiteSwitch, AlertLevel::Problem,
-            AlertText::tr("A switch between %1 and %2 has not been completed.").arg(own, site.peer), {},
-            advise(AlertText::tr("Complete it, or cancel it, with %1."), {taskCommand(TaskId::SiteSwitch)})));
+        found.push_back(
+            about(AlertKind::SiteSwitch, AlertLevel::Problem,
+                  AlertText::tr("A switch between %1 and %2 has not been completed.").arg(own, site.peer), {},
+                  withCommand(AlertText::tr("Complete the switch, or cancel it."), taskCommand(TaskId::SiteSwitch))));
     else if (holds("disconnected"))
         found.push_back(disconnectedSite(site, own));
     if (holds("api-blocked"))
         found.push_back(
-            aboutSites(AlertKind::SiteApi, AlertLevel::Warning,
-                       AlertText::tr("WAL streams between the sites, but %1 cannot reach the leader’s Patroni at %2.")
-                           .arg(own, site.peer),
-                       AlertText::tr("without it, neither site would be fenced after a promotion"),
-                       AlertText::tr("Check that port %1 is open between the sites, and that Patroni is running at %2.")
-                           .arg(QString::number(sight.input.project.patroni.restPort), site.peer)));
+            about(AlertKind::SiteApi, AlertLevel::Warning,
+                  AlertText::tr("WAL streams between the sites, but %1 cannot reach the leader’s Patroni at %2.")
+                      .arg(own, site.peer),
+                  AlertText::tr("without it, neither site would be fenced after a promotion"),
+                  AlertText::tr("Check that port %1 is open between the sites, and that Patroni is running at %2.")
+                      .arg(QString::number(sight.input.project.patroni.restPort), site.peer)));
     if (holds("outdated"))
         found.push_back(
-            aboutSites(AlertKind::SiteOutdated, AlertLevel::Warning,
-                       AlertText::tr("%1 and %2 were deployed with different hosts, settings, users or passwords.")
-                           .arg(own, site.peer),
-                       AlertText::tr("replication may fail at its next connection"),
-                       advise(AlertText::tr("Update both with %1."), {taskCommand(TaskId::DeployBothSites)})));
+            about(AlertKind::SiteOutdated, AlertLevel::Warning,
+                  AlertText::tr("%1 and %2 were deployed with different hosts, settings, users or passwords.")
+                      .arg(own, site.peer),
+                  AlertText::tr("replication may fail at its next connection"),
+                  withCommand(AlertText::tr("Update both sites."), taskCommand(TaskId::DeployBothSites))));
     if (site.lagSeconds.value_or(0) >= sight.limits.siteLagSeconds)
         found.push_back(
-            aboutSites(AlertKind::SiteLag, AlertLevel::Warning,
-                       AlertText::tr("The standby site lags by %1.").arg(spanText(site.lagSeconds.value_or(0))), {},
-                       AlertText::tr("Check the network between the sites, and the log of the standby leader.")));
+            about(AlertKind::SiteLag, AlertLevel::Warning,
+                  AlertText::tr("The standby site lags by %1.").arg(spanText(site.lagSeconds.value_or(0))), {},
+                  AlertText::tr("Check the network between the sites, and the log of the standby leader.")));
 }
 
 } // namespace howdah

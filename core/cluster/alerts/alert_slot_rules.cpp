@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/cluster/status/restore_estimate.h"
+#include "core/project/availability/withheld_slots.h"
 #include "core/project/member_slot.h"
 
 #include <algorithm>
@@ -10,12 +11,11 @@ namespace howdah {
 
 namespace {
 
-QString dropSlotHint(const QString &host, const QString &slot)
+QString dropSlotHint(const AlertInput &input, const QString &host, const QString &slot)
 {
-    return AlertText::tr(
-               "To drop a slot that postgres.slots lists, remove it there and deploy. For any other, run on %1: SELECT "
-               "pg_drop_replication_slot('%2').")
-        .arg(host, slot);
+    if (slotNames(input.project.postgres.logicalSlots).contains(slot))
+        return AlertText::tr("remove it from postgres.slots and deploy");
+    return AlertText::tr("run on %1: SELECT pg_drop_replication_slot('%2')").arg(host, slot);
 }
 
 QString slotOutlook(const AlertInput &input, const SlotFact &slot)
@@ -39,20 +39,21 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
             host, AlertKind::SlotLost, AlertLevel::Warning,
             AlertText::tr("%1: the replication slot of member %2 is invalidated.").arg(host, owner->name),
             AlertText::tr("the slot no longer retains WAL, and PostgreSQL 18 and later refuse to stream from it"),
-            AlertText::tr("Deploy the project to recreate the slot. If %1 still does not stream, reinitialize it.")
-                .arg(owner->name));
+            byDeploying(AlertText::tr(
+                            "Deploy the project to recreate the slot, and reinitialize %1 if it still does not stream.")
+                            .arg(owner->name)));
     if (slot.lost && sight.input.status.logical.unusableCopies.value(host).contains(slot.name))
         return alertOn(
             host, AlertKind::SlotLost, AlertLevel::Warning,
             AlertText::tr("%1: its copy of replication slot %2 would not work after a promotion.").arg(host, slot.name),
             AlertText::tr("the slot needs WAL that this replica does not have"),
             AlertText::tr(
-                "Let the slot’s consumer catch up. Patroni then copies the slot again, which restarts the replica."));
+                "Let the slot’s consumer catch up; Patroni then copies the slot again, which restarts the replica."));
     if (slot.lost)
         return alertOn(host, AlertKind::SlotLost, AlertLevel::Warning,
                        AlertText::tr("%1: replication slot %2 is invalidated.").arg(host, slot.name),
                        AlertText::tr("its consumer cannot resume and must be resynchronized with a new slot"),
-                       dropSlotHint(host, slot.name));
+                       AlertText::tr("To drop the slot, %1.").arg(dropSlotHint(sight.input, host, slot.name)));
     // A member that is down or lags has its own alert.
     const bool nearLimit = slot.safe && *slot.safe < slot.retained;
     if (owner != members.end()
@@ -63,8 +64,8 @@ std::optional<Alert> slotAlert(const AlertSight &sight, const QString &host, con
                                 : AlertText::tr("%1: replication slot %2 is inactive and retains %3 of WAL."))
                        .arg(host, slot.name, bytesText(slot.retained)),
                    slotOutlook(sight.input, slot),
-                   AlertText::tr("Check that the slot’s consumer is running and keeping up.") + QLatin1Char(' ')
-                       + dropSlotHint(host, slot.name));
+                   AlertText::tr("Check that the slot’s consumer is running and keeping up; to drop the slot, %1.")
+                       .arg(dropSlotHint(sight.input, host, slot.name)));
 }
 
 } // namespace

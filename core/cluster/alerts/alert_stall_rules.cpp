@@ -25,6 +25,13 @@ QString faultCause(const MemberFault &fault)
     return AlertText::tr("PostgreSQL does not respond to new connections");
 }
 
+FailedPart faultComponent(const MemberFault &fault)
+{
+    if (fault.kind == u"standby")
+        return FailedPart::Unknown;
+    return fault.kind == u"disk" || fault.kind == u"wal" ? FailedPart::Disk : FailedPart::Postgres;
+}
+
 QString stalledLeaderAdvice(const Project &project, const QString &leader, const QString &obstacle)
 {
     if (obstacle == u"paused")
@@ -33,16 +40,17 @@ QString stalledLeaderAdvice(const Project &project, const QString &leader, const
         return AlertText::tr("Fix the host, or stop the running Howdah operation, which suspends self-fencing.");
     if (obstacle == u"no-candidate" || obstacle == u"no-etcd")
         return AlertText::tr(
-            "Fix the host. It does not fence itself, because Patroni could not promote a healthy replica.");
+            "Fix the host; it does not fence itself, because Patroni could not promote a healthy replica.");
     if (obstacle == u"recent-fence")
-        return AlertText::tr(
-                   "A member was fenced recently, so look for a common cause. To force a failover, power off %1.")
-            .arg(leader);
+        return AlertText::
+            tr("Look for a common cause, because a member was fenced recently, or power off %1 to force a failover.")
+                .arg(leader);
     return project.patroni.selfFencing && obstacle != u"disabled"
                ? AlertText::tr(
-                     "Check the host. If the fault persists, %1 fences itself, and Patroni promotes a replica.")
+                     "Check the host; if the fault persists, %1 fences itself, and Patroni promotes a replica.")
                      .arg(leader)
-               : AlertText::tr("Fix the host, or power off %1 to force a failover. Self-fencing is off.").arg(leader);
+               : AlertText::tr("Fix the host, or power off %1 to force a failover, because self-fencing is off.")
+                     .arg(leader);
 }
 
 /// Only the first fault is reported: a disk that hangs causes the others.
@@ -50,12 +58,14 @@ Alert stallAlert(const AlertInput &input, const QString &member, const MemberRep
 {
     const MemberFault &fault = report.faults.front();
     const auto alert = [&](AlertKind kind, const QString &what, const QString &next) {
-        return alertOn(member, kind, AlertLevel::Problem, what.arg(member), faultCause(fault), next);
+        Alert stall = alertOn(member, kind, AlertLevel::Problem, what.arg(member), faultCause(fault), next);
+        stall.component = faultComponent(fault);
+        return stall;
     };
     if (fault.kind == u"promotion")
         return alert(
             AlertKind::PromotionStalled, AlertText::tr("%1 holds the leader lock, but its promotion has not finished."),
-            AlertText::tr("Check the PostgreSQL log on %1. Writes resume when it has replayed all WAL.").arg(member));
+            AlertText::tr("Check the PostgreSQL log on %1; writes resume when it has replayed all WAL.").arg(member));
     if (member != input.status.leader)
         return alert(AlertKind::MemberStalled, AlertText::tr("%1 is stalled."),
                      AlertText::tr("Check the disks, the load and the kernel log of %1.").arg(member));
@@ -67,12 +77,12 @@ Alert stallAlert(const AlertInput &input, const QString &member, const MemberRep
 
 Alert failedDiskAlert(const QString &member, const MemberFault &disk)
 {
-    return alertOn(member, AlertKind::DiskFailed, AlertLevel::Problem,
-                   AlertText::tr("The disk of %1 on %2 has failed.").arg(disk.detail, member), disk.error,
-                   advise(AlertText::tr("Stop the member with %2, and read the kernel log. Unmount %1 and repair it, "
-                                        "then run %3. If the disk is lost, replace it and deploy."),
-                          {disk.detail, taskCommand(TaskId::Stop, "PROJECT %1 patroni", member),
-                           taskCommand(TaskId::Start, "PROJECT %1 patroni", member)}));
+    return alertOn(
+        member, AlertKind::DiskFailed, AlertLevel::Problem,
+        AlertText::tr("The disk of %1 on %2 has failed.").arg(disk.detail, member), disk.error,
+        withCommand(
+            AlertText::tr("Stop the member, and repair or replace %1 before you start it again.").arg(disk.detail),
+            taskCommand(TaskId::Stop, "PROJECT %1 patroni", member)));
 }
 
 Alert fenceAlert(const QString &member, const MemberFault &fence, bool isActive)
@@ -81,11 +91,12 @@ Alert fenceAlert(const QString &member, const MemberFault &fence, bool isActive)
         isActive ? alertOn(
             member, AlertKind::MemberFenced, AlertLevel::Problem, AlertText::tr("%1 has fenced itself.").arg(member),
             faultCause(fence),
-            AlertText::tr("Fix the host, or reboot it. The member rejoins automatically once its disks respond."))
+            AlertText::tr("Fix the host, or reboot it; the member rejoins automatically once its disks respond."))
                  : alertOn(member, AlertKind::MemberFenced, AlertLevel::Notice,
                            AlertText::tr("%1 was fenced, and has been restarted.").arg(member), faultCause(fence),
                            AlertText::tr("Check the disks, the load and the kernel log of %1.").arg(member));
     alert.since = fence.since;
+    alert.component = faultComponent(fence);
     return alert;
 }
 
@@ -99,12 +110,12 @@ void addCheckState(const AlertInput &input, const MemberStatus &member, const Me
     if (report.state == State::NotInstalled && member.name == input.status.leader)
         found.push_back(alertOn(member.name, AlertKind::MemberCheck, AlertLevel::Notice,
                                 AlertText::tr("The member check is not installed on %1.").arg(member.name), cause,
-                                AlertText::tr("Deploy the project. That does not restart PostgreSQL.")));
+                                byDeploying(AlertText::tr("Deploy the project, which does not restart PostgreSQL."))));
     else if (member.state.acceptsConnections() && (report.state == State::Silent || isBlind))
         found.push_back(
             alertOn(member.name, AlertKind::MemberCheck, AlertLevel::Unknown,
                     AlertText::tr("The member check on %1 has no current result.").arg(member.name), cause,
-                    AlertText::tr("Read its log with journalctl -u %1. A deployment starts it if it is stopped.")
+                    AlertText::tr("Read its log with journalctl -u %1; a deployment starts it if it is stopped.")
                         .arg(MemberCheckNames{input.project.cluster}.unit())));
 }
 
@@ -130,7 +141,7 @@ void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
                 AlertText::tr("%1 keeps unarchived WAL in %2 (files: %3).")
                     .arg(member.name, report.backlogDirectory, QString::number(report.backlogFiles)),
                 AlertText::tr("the leader changed before this WAL was archived"),
-                AlertText::tr("Keep these files. They are archived automatically when the repository responds.")));
+                AlertText::tr("Keep these files; they are archived automatically when the repository responds.")));
         if (report.walCommandFails)
             found.push_back(alertOn(
                 member.name, AlertKind::WalCommand, AlertLevel::Warning,
@@ -139,7 +150,7 @@ void addMemberReports(const AlertSight &sight, std::vector<Alert> &found)
                     .arg(member.name),
                 AlertText::tr(
                     "a failover can wait for a repository that does not respond, and leave a gap in the archive"),
-                AlertText::tr("Run %1 %2 check on %3 to see the error. A deployment installs the program again.")
+                AlertText::tr("Run %1 %2 check on %3 to see the error; a deployment installs the program again.")
                     .arg(MemberCheckNames::walProgram, input.project.cluster, member.name)));
         if (!report.disconnected.isEmpty() && report.disconnectedAt.secsTo(input.now) < rememberedSeconds)
             found.push_back(alertOn(member.name, AlertKind::ConsumerDisconnected, AlertLevel::Notice,

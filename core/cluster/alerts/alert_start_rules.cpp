@@ -12,18 +12,18 @@ namespace {
 Advice startFailureAdvice(const StartFailure &failure, const QString &member)
 {
     if (!failure.lastStarted && failure.source == u"cluster")
-        return advise(AlertText::tr("Install what is missing on %1, or set a working value in the project and run %2."),
-                      {member, taskCommand(TaskId::Deploy)});
+        return byDeploying(
+            AlertText::tr("Install what is missing on %1, or set a working value in the project and deploy.")
+                .arg(member));
     if (!failure.lastStarted)
         return failure.program == u"Patroni"
-                   ? advise(AlertText::tr("Correct the file on %1, or write it again with %2."),
-                            {member, taskCommand(TaskId::Deploy)})
-                   : Advice(AlertText::tr("Fix the error on %1. Do not restart a member until then.").arg(member));
-    if (failure.source == u"system")
-        return advise(AlertText::tr("Run %1 to %2, which was changed with ALTER SYSTEM."),
-                      {taskCommand(TaskId::Recover), failure.remedyText()});
-    return advise(AlertText::tr("Run %1 to %2. If the project has the wrong value, correct it too."),
-                  {taskCommand(TaskId::Recover), failure.remedyText()});
+                   ? byDeploying(AlertText::tr("Correct the file on %1, or deploy to write it again.").arg(member))
+                   : Advice(AlertText::tr("Fix the error on %1, and restart no member until then.").arg(member));
+    const QString sentence =
+        failure.source == u"system"
+            ? AlertText::tr("Recover the cluster to %1, which was changed with ALTER SYSTEM.")
+            : AlertText::tr("Recover the cluster to %1, and correct the project if it has the wrong value.");
+    return withCommand(sentence.arg(failure.remedyText()), taskCommand(TaskId::Recover, "PROJECT"));
 }
 
 Alert startFailureAlert(const StartFailure &failure, const MemberStatus &member, bool isRunning)
@@ -39,6 +39,7 @@ Alert startFailureAlert(const StartFailure &failure, const MemberStatus &member,
     Alert alert = alertOn(member.name, AlertKind::StartFails, AlertLevel::Problem, what, failure.message,
                           startFailureAdvice(failure, member.name));
     alert.subject = QStringList{member.name, failure.program, failure.name}.join(u'/');
+    alert.component = failure.program == u"Patroni" ? FailedPart::Patroni : FailedPart::Postgres;
     return alert;
 }
 

@@ -12,6 +12,8 @@ const std::vector<AlertDefinition> &alertDefinitions()
     static const std::vector<AlertDefinition> definitions{
         {AlertKind::NobodyReached, "nobody-reached", None, Never, "It concerns the connection of your computer."},
         {AlertKind::HostNotReached, "host-not-reached", None, InAllOperations},
+        {AlertKind::Network, "network", None, Never,
+         "Prometheus reaches the hosts by itself. The alerts of the services that lose their connections fire."},
         {AlertKind::NotDeployed, "not-deployed", Review, Never, "There is nothing to monitor yet."},
         {AlertKind::Decommissioned, "decommissioned", None, Never, "There is nothing left to monitor."},
         {AlertKind::OperationRunning, "operation-running", None, Never, "An operation creates a silence instead."},
@@ -26,7 +28,7 @@ const std::vector<AlertDefinition> &alertDefinitions()
         {AlertKind::SiteApi, "site-api", None, InClusterOperations},
         {AlertKind::SiteOutdated, "site-outdated"},
         {AlertKind::SiteLag, "site-lag", None, InClusterOperations},
-        {AlertKind::NoLeader, "no-leader", Failover, InClusterOperations},
+        {AlertKind::NoLeader, "no-leader", Logs, InClusterOperations},
         {AlertKind::QuorumLost, "quorum-lost", None, InClusterOperations},
         {AlertKind::QuorumWeak, "quorum-weak", None, InClusterOperations},
         {AlertKind::EtcdAlarm, "etcd-alarm", Logs},

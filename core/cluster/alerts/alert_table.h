@@ -11,7 +11,6 @@ enum class AlertAction {
     Activity,
     Review,
     ResumeOperation,
-    Failover,
     Resume,
     CancelSwitchover,
     RollingRestart,

@@ -10,8 +10,8 @@ namespace {
 
 Advice terminateHint(const QString &host, const QString &pid)
 {
-    return advise(AlertText::tr("End the transaction, or terminate the session: %1."),
-                  {taskCommand(TaskId::Activity, QStringLiteral("PROJECT %1 --terminate ").append(pid), host)});
+    return withCommand(AlertText::tr("End the transaction, or terminate the session."),
+                       taskCommand(TaskId::Activity, QStringLiteral("PROJECT %1 --terminate ").append(pid), host));
 }
 
 void addSessionAlerts(const AlertLimits &limits, const QString &host, const ServerRisks &risks,
@@ -29,8 +29,8 @@ void addSessionAlerts(const AlertLimits &limits, const QString &host, const Serv
                                 AlertText::tr("%1: session %2 (user %3) has been waiting for a lock for %4.")
                                     .arg(host, QString::number(wait->pid), wait->user, spanText(wait->seconds)),
                                 AlertText::tr("other sessions may queue behind it until all connections are in use"),
-                                advise(AlertText::tr("Find and end the blocking transaction: %1."),
-                                       {taskCommand(TaskId::Activity, "PROJECT %1", host)})));
+                                withCommand(AlertText::tr("Find and end the blocking transaction."),
+                                            taskCommand(TaskId::Activity, "PROJECT %1", host))));
 }
 
 void addHorizonAlert(const QString &host, const HorizonFact &horizon, std::vector<Alert> &found)
@@ -42,7 +42,8 @@ void addHorizonAlert(const QString &host, const HorizonFact &horizon, std::vecto
         next = AlertText::tr("End the oldest transaction on that standby.");
     } else if (horizon.holder == HorizonFact::Holder::Slot) {
         holder = AlertText::tr("replication slot %1 is holding back the xmin horizon").arg(horizon.name);
-        next = AlertText::tr("Start the slot's consumer or end its oldest transaction. Drop the slot if it is unused.");
+        next =
+            AlertText::tr("Start the slot's consumer or end its oldest transaction, or drop the slot if it is unused.");
     }
     found.push_back(alertOn(host, AlertKind::XminHorizon, AlertLevel::Warning,
                             AlertText::tr("%1: VACUUM cannot remove the dead rows of the last %2 million transactions.")
@@ -69,7 +70,7 @@ void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found)
                     .arg(sqlLiteral(prepared->gid), prepared->database, spanText(prepared->seconds)),
                 AlertText::tr("the transaction holds its locks and prevents VACUUM from removing dead rows, even after "
                               "a restart"),
-                AlertText::tr("Check the outcome with its transaction manager. Then run COMMIT PREPARED %1 or ROLLBACK "
+                AlertText::tr("Check the outcome with its transaction manager, then run COMMIT PREPARED %1 or ROLLBACK "
                               "PREPARED %1 in that database.")
                     .arg(sqlLiteral(prepared->gid))));
         if (risks.horizon && risks.horizon->age >= sight.limits.horizonAge)

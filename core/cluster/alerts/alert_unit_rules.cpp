@@ -15,9 +15,9 @@ void addUnitFaults(const AlertSight &sight, std::vector<Alert> &found)
         const ClusterService &service = clusterService(status.id);
         const QString &unit = units.first();
         const QString load = facts.unit(unit).load;
-        Advice next = advise(AlertText::tr("Fix the error on %1, or write the service’s files again with %2. Do not "
-                                           "restart the service or the host until then."),
-                             {status.host, taskCommand(TaskId::Deploy)});
+        Advice next = byDeploying(AlertText::tr("Fix the error on %1, or deploy to write the service’s files again, "
+                                                "before you restart the service or the host.")
+                                      .arg(status.host));
         if (load == u"masked")
             next = AlertText::tr("Run systemctl unmask %1 on %2.").arg(unit, status.host);
         else if (load == u"bad-setting")

@@ -12,7 +12,8 @@ Alert notInForce(const Host &host, AlertKind kind, const QString &what)
 {
     return alertOn(host.name, kind, AlertLevel::Warning, what,
                    AlertText::tr("the updated software takes effect only after a restart"),
-                   advise(AlertText::tr("Run a rolling update: %1."), {taskCommand(TaskId::Update, "PROJECT")}));
+                   withCommand(AlertText::tr("Restart the services in a rolling update."),
+                               taskCommand(TaskId::Update, "PROJECT")));
 }
 
 void addOlderThanInstalled(const Host &host, const HostFacts &facts, std::vector<Alert> &found)
@@ -98,7 +99,7 @@ void addMixed(const AlertInput &input, const QString &program, QVersionNumber (*
         {}, AlertKind::MixedVersions, doubt.isEmpty() ? AlertLevel::Notice : AlertLevel::Warning,
         AlertText::tr("The hosts run different versions of %1: %2.").arg(program, where.join(QStringLiteral("; "))),
         doubt.isEmpty() ? AlertText::tr("some hosts have not been updated yet; these versions are compatible") : doubt,
-        advise(AlertText::tr("Update the remaining hosts: %1."), {taskCommand(TaskId::Update, "PROJECT")})));
+        withCommand(AlertText::tr("Update the remaining hosts."), taskCommand(TaskId::Update, "PROJECT"))));
     found.back().subject = program;
 }
 

@@ -14,12 +14,11 @@ bool noCandidateHasWatchdog(const ClusterStatus &status)
            && std::none_of(status.members.begin(), status.members.end(), couldLead);
 }
 
-QString watchdogRemedy(const ClusterStatus &status)
+Advice watchdogRemedy(const ClusterStatus &status)
 {
-    return AlertText::tr(
-               "Deploy again to prepare the watchdog. If this alert remains, restart %1 on the member. To run "
-               "without a watchdog, set patroni.watchdog to automatic and deploy.")
-        .arg(status.patroniUnit);
+    return byDeploying(
+        AlertText::tr("Deploy again to prepare the watchdog, and restart %1 on the member if this alert remains.")
+            .arg(status.patroniUnit));
 }
 
 void addWatchdogs(const AlertSight &sight, std::vector<Alert> &found)

@@ -1,7 +1,9 @@
 #include "core/cluster/alerts/alerts.h"
 
+#include "core/base/moment.h"
 #include "core/cluster/alerts/alert_rules.h"
 #include "core/cluster/operation/conditions.h"
+#include "core/cluster/status/member_detail.h"
 
 #include <algorithm>
 
@@ -25,7 +27,36 @@ void keepTime(Alert &alert, const std::vector<Alert> *before, const QDateTime &n
     alert.orEarlier = old->orEarlier;
 }
 
+/// If nothing shows when the state began, waiting would have no end, so the later advice applies.
+void applyPatience(Alert &alert, const QDateTime &now)
+{
+    const QDateTime end = (alert.orEarlier ? alert.patience.began : alert.since).addSecs(alert.patience.seconds);
+    alert.isWaiting = alert.patience.seconds > 0 && !alert.isExpected && end.isValid() && now < end;
+    if (alert.isWaiting)
+        alert.next = alert.patience.sentence.arg(clockText(end, now));
+}
+
 } // namespace
+
+bool wereAllAsked(const AlertInput &input, Role role)
+{
+    return std::ranges::all_of(input.project.withRole(role), [&](const Host *host) {
+        return input.facts.contains(host->name) || input.failures.contains(host->name);
+    });
+}
+
+Patience patienceWith(const AlertInput &input, const QString &member, int seconds, const QString &sentence)
+{
+    QDateTime began =
+        hostIn(input.facts, member).patroni ? postmasterStart(*hostIn(input.facts, member).patroni) : QDateTime();
+    for (const BalancerStatus &balancer : input.status.balancers) {
+        for (const BalancedServer &server : balancer.primary.servers)
+            began = std::max(began, input.now.addSecs(-server.changed));
+        if (const BalancedServer *server = balancer.replicas.server(member))
+            began = std::max(began, input.now.addSecs(-server->changed));
+    }
+    return {seconds, sentence, began};
+}
 
 QString lastWordsOf(const AlertInput &input, const QString &host)
 {
@@ -52,6 +83,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
     } else if (!input.facts.isEmpty()) {
         const AlertSight sight{input, limits};
         addMemberReports(sight, found); // first, because they are the cause of other alerts
+        addNetworkAlerts(sight, found);
         addLeadership(sight, found);
         addNotInProject(sight, found);
         addEtcd(sight, found);
@@ -85,6 +117,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
     withdrawUnsafeAdvice(input, found);
     for (Alert &alert : found) {
         keepTime(alert, before, input.now);
+        applyPatience(alert, input.now);
         if (alert.kind == AlertKind::Paused && !alert.isExpected)
             judgePause(alert, input.now, limits);
         if (alert.kind == AlertKind::VirtualIpMissing || alert.kind == AlertKind::VirtualIpDuplicate)

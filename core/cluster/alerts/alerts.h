@@ -16,6 +16,7 @@ enum class AlertLevel {
 enum class AlertKind {
     NobodyReached,
     HostNotReached,
+    Network,
     NotDeployed,
     Decommissioned,
     OperationRunning,
@@ -118,6 +119,29 @@ enum class AlertKind {
     SiteLag
 };
 
+/// What has failed.
+enum class FailedPart {
+    Unknown,
+    Host,
+    Network,
+    Disk,
+    Etcd,
+    Patroni,
+    Postgres,
+    Haproxy,
+    Pooler,
+    Keepalived,
+    Repository
+};
+
+/// For a state that usually ends by itself.
+struct Patience {
+    int seconds = 0;
+    QString sentence{}; ///< the advice until then; %1 is the time at which it ends
+    QDateTime began{};  ///< as the facts suggest; used if the start of the alert was not observed
+    bool operator==(const Patience &) const = default;
+};
+
 struct Alert {
     AlertKind kind = AlertKind::NoLeader;
     AlertLevel level = AlertLevel::Warning;
@@ -125,12 +149,18 @@ struct Alert {
     QString host;            ///< whom it is about; "" = the cluster
     QString what;            ///< one sentence with the figures
     QString cause;           ///< as far as it is known; may be empty
-    Advice next;             ///< what to do
+    Advice next;             ///< what to do: one sentence, and at most one task (withCommand())
     QDateTime since;         ///< UTC
     bool orEarlier = false;  ///< it was so already when the cluster was looked at first
     bool isExpected = false; ///< an operation of Howdah can cause it, so `next` suggests no repair
     bool isBrief = false;    ///< an expected outage that has not yet lasted longer than a switchover may
     bool isDeferred = false; ///< its remedy is unsafe until another condition is resolved, so it has no action
+    std::optional<FailedPart> component{}; ///< absent: that of its kind
+    std::optional<QStringList> failed{};   ///< the hosts of that component; absent: `host`
+    QStringList dependsOn{};               ///< hosts besides `host` whose failure would explain it
+    bool hasOwnCause = false;              ///< it needs its own action, so it is never shown as a consequence
+    Patience patience{};
+    bool isWaiting = false; ///< `next` is the sentence of `patience`, so it has no action
     bool operator==(const Alert &) const = default;
 };
 

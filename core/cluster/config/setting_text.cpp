@@ -37,7 +37,7 @@ QString causeOf(const UnmetSetting &setting)
     case UnmetSetting::Why::AwaitsRestart: return SettingWords::tr("the setting requires a restart to take effect");
     case UnmetSetting::Why::Refused: break;
     }
-    return SettingWords::tr("Patroni did not pass the value to PostgreSQL as written");
+    return SettingWords::tr("Patroni or PostgreSQL has rejected the value");
 }
 
 } // namespace howdah

@@ -20,11 +20,12 @@ namespace {
 
 constexpr qint64 readAtMost = 4LL * 1024 * 1024; // bytes, of the end: years of a busy cluster
 
-constexpr std::array<std::pair<JournalEntry::Kind, const char *>, 4> eventKindNames{{
+constexpr std::array<std::pair<JournalEntry::Kind, const char *>, 5> eventKindNames{{
     {JournalEntry::Kind::Asked, "operation"},
     {JournalEntry::Kind::Seen, "seen"},
     {JournalEntry::Kind::Raised, "alert"},
     {JournalEntry::Kind::Watched, "watched"},
+    {JournalEntry::Kind::Acknowledged, "acknowledged"},
 }};
 
 QDateTime timeOf(const QJsonValue &value)
@@ -170,7 +171,8 @@ std::vector<JournalEntry> ClusterJournal::read(const QDateTime &since, QStringLi
         const std::optional<JournalEntry> entry = journalEntry(QJsonDocument::fromJson(file.readLine()).object());
         if (!entry)
             lack(ClusterText::tr("Event history file %1 contains corrupt lines").arg(file_));
-        else if ((entry->to.isValid() ? entry->to : entry->from) >= since)
+        else if (entry->kind == JournalEntry::Kind::Acknowledged
+                 || (entry->to.isValid() ? entry->to : entry->from) >= since)
             found.push_back(*entry);
     }
     return found;

@@ -25,10 +25,11 @@ struct DrillRecord {
 /// decided by it. No secrets in here.
 struct JournalEntry {
     enum class Kind {
-        Asked,  ///< an operation, asked for by us
-        Seen,   ///< a member changed its role or state
-        Raised, ///< something began to be worth telling
-        Watched ///< between these times the cluster was watched
+        Asked,       ///< an operation, asked for by us
+        Seen,        ///< a member changed its role or state
+        Raised,      ///< something began to be worth telling
+        Watched,     ///< between these times the cluster was watched
+        Acknowledged ///< the user has seen the loss whose Incident::lossKey() is in `what`
     };
     Kind kind = Kind::Seen;
     QDateTime from;
@@ -61,7 +62,7 @@ public:
     [[nodiscard]] const QString &file() const { return file_; }
     /// Adds a line; makes file and folder where they are missing. Error: Io.
     [[nodiscard]] Result<> append(const JournalEntry &entry) const;
-    /// Those that ended after `since`, oldest first; lines that cannot be read are left out. No file is an empty journal.
+    /// Those that ended after `since` and all acknowledgments, oldest first; lines that cannot be read are left out. No file is an empty journal.
     /// `lacks` is told why they may not be all, if that is so.
     [[nodiscard]] std::vector<JournalEntry> read(const QDateTime &since, QStringList *lacks = nullptr) const;
 

@@ -31,7 +31,7 @@ void addTerms(const EventSources &sources, std::vector<ClusterEvent> &events)
     for (const TimelineEnd &end : ends) {
         if (end.when.isValid() && began.isValid())
             events.push_back({EventLane::Leader, began, end.when, termText(leader, end.timeline),
-                              QStringLiteral("%1; %2").arg(end.reason, source), false});
+                              end.isPromotion() ? source : QStringLiteral("%1; %2").arg(end.reason, source), false});
         began = end.when;
         leader = end.newLeader;
     }
@@ -59,12 +59,14 @@ void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
 {
     for (const JournalEntry &entry : sources.journal) {
         const auto isItsEnd = [&](const JournalEntry &other) { return resolves(other, entry); };
-        if (entry.kind == JournalEntry::Kind::Raised && std::ranges::any_of(sources.journal, isItsEnd))
+        if (entry.kind == JournalEntry::Kind::Acknowledged
+            || (entry.kind == JournalEntry::Kind::Raised && std::ranges::any_of(sources.journal, isItsEnd)))
             continue;
         const bool watched = entry.kind == JournalEntry::Kind::Watched;
         ClusterEvent event{
             watched ? EventLane::Watched : EventLane::Members, entry.from, entry.to, entry.what, entry.outcome,
             entry.kind == JournalEntry::Kind::Raised};
+        event.isObserved = entry.kind == JournalEntry::Kind::Seen || entry.kind == JournalEntry::Kind::Raised;
         if (watched)
             event.text = Words::tr("monitored");
         if (!entry.who.isEmpty())
@@ -104,8 +106,10 @@ std::vector<TimelineEnd> timelineEnds(const QJsonArray &history)
         end.newLeader = line[4].toString();
         if (end.timeline <= 0)
             continue;
-        if (!ends.empty())
+        if (!ends.empty()) {
             ends.back().next = end.timeline;
+            end.endsRestore = !ends.back().isPromotion() && !ends.back().when.isValid();
+        }
         ends.push_back(end);
     }
     return ends;
@@ -113,7 +117,7 @@ std::vector<TimelineEnd> timelineEnds(const QJsonArray &history)
 
 std::vector<ClusterEvent> eventsOf(const EventSources &sources, const QDateTime &since)
 {
-    std::vector<ClusterEvent> events = sources.losses;
+    std::vector<ClusterEvent> events;
     addTerms(sources, events);
     addBackups(sources, events);
     addJournal(sources, events);

@@ -15,6 +15,7 @@ struct ClusterEvent {
     QString text;   ///< "pg1 · timeline 7", "switchover to pg2"
     QString detail; ///< why, how it ended, from where this is known
     bool bad = false;
+    bool isObserved = false; ///< a change of state or a problem that Monitor has seen
     bool operator==(const ClusterEvent &) const = default;
 };
 
@@ -26,6 +27,10 @@ struct TimelineEnd {
     QDateTime when;    ///< UTC; invalid = not kept
     QString newLeader; ///< "" = not kept
     int next = 0;      ///< the timeline that follows; 0 = the current one
+    /// It existed only within a restore: Patroni has recorded no time for the timeline before, which ended at a recovery target.
+    bool endsRestore = false;
+
+    [[nodiscard]] bool isPromotion() const { return reason == u"no recovery target specified"; }
 };
 [[nodiscard]] std::vector<TimelineEnd> timelineEnds(const QJsonArray &history);
 
@@ -35,8 +40,7 @@ struct EventSources {
     std::vector<JournalEntry> journal;
     QString leader; ///< who leads now; "" = nobody
     int timeline = 0;
-    QDateTime now;                      ///< UTC
-    std::vector<ClusterEvent> losses{}; ///< see lossEvents()
+    QDateTime now; ///< UTC
 };
 
 /// Everything since then, by time. Pure.

@@ -82,7 +82,7 @@ QString whyLossIsUnknown(const FailoverLoss &loss)
 
 std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluster, const ClusterFacts &facts)
 {
-    if (end.reason != u"no recovery target specified")
+    if (!end.isPromotion())
         return std::nullopt;
     for (const auto &[member, host] : facts.asKeyValueRange()) {
         for (const QJsonValue report : lossReports({cluster}, host)) {
@@ -140,21 +140,6 @@ QJsonObject toJson(const FailoverLoss &loss)
             {"lost", isKnown ? loss.count : QJsonValue()},
             {"unknown_because", isKnown ? QJsonValue() : loss.unknown},
             {"transactions", transactions}};
-}
-
-std::vector<ClusterEvent> lossEvents(const QJsonArray &history, const QString &cluster, const ClusterFacts &facts)
-{
-    std::vector<ClusterEvent> events;
-    for (const TimelineEnd &end : timelineEnds(history)) {
-        if (const std::optional<FailoverLoss> loss = lossAt(end, cluster, facts); loss && end.when.isValid())
-            events.push_back({EventLane::Members,
-                              end.when,
-                              {},
-                              LossWords::tr("timeline %1 ended: %2").arg(end.timeline).arg(lossHeadline(*loss)),
-                              lossDetail(*loss),
-                              loss->count > 0});
-    }
-    return events;
 }
 
 } // namespace howdah

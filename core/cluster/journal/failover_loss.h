@@ -35,8 +35,4 @@ struct FailoverLoss {
 [[nodiscard]] QString lossDetail(const FailoverLoss &loss);
 [[nodiscard]] QJsonObject toJson(const FailoverLoss &loss);
 
-/// One for each timeline in Patroni's history that a promotion has ended.
-[[nodiscard]] std::vector<ClusterEvent> lossEvents(const QJsonArray &history, const QString &cluster,
-                                                   const ClusterFacts &facts);
-
 } // namespace howdah

@@ -34,6 +34,7 @@ ConditionRow conditionRow(AlertKind kind)
     case ReplayPaused:
     case DamagedData:
     case Watchdog: return {Warn, Allow, Allow, Allow, Allow};
+    case Network:
     case Archiving:
     case WalBacklog:
     case WalCommand:

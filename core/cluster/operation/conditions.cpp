@@ -45,7 +45,8 @@ Gate gateOf(const ConditionRow &row, const OperationIntent &intent, const QStrin
 Gate gateOf(const Alert &alert, const OperationIntent &intent, const AlertInput &input)
 {
     const ConditionRow row = conditionRow(alert.kind);
-    if (alert.level == AlertLevel::Unknown)
+    // Without a known leader, an operation cannot tell which member it would interrupt.
+    if (alert.level == AlertLevel::Unknown && alert.kind != AlertKind::NoLeader)
         return Gate::Allow;
     if (alert.kind != AlertKind::StartFails || intent.kind == OperationClass::Maintenance)
         return gateOf(row, intent, alert.host);
@@ -137,7 +138,7 @@ void withdrawUnsafeAdvice(const AlertInput &input, std::vector<Alert> &alerts)
             const std::vector<Condition> conditions = conditionsFor(intent, input, alerts);
             if (conditions.empty() || conditions.front().gate < Gate::Confirm)
                 continue;
-            alert.next = Words::tr("Do nothing about this yet. First resolve: %1").arg(conditions.front().what);
+            alert.next = Words::tr("First resolve this: %1").arg(conditions.front().what);
             alert.isDeferred = true;
         }
     }

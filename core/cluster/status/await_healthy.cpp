@@ -68,7 +68,7 @@ QString unhealthyText(const ClusterStatus &status)
     QStringList parts;
     if (!status.unreachable.isEmpty())
         parts << ClusterText::tr("%1 did not respond").arg(status.unreachable.join(ClusterText::tr(" and ")));
-    if (status.leader.isEmpty())
+    if (status.leader.isEmpty() && !status.isLeaderUnknown())
         parts << ClusterText::tr("there is no leader");
     for (const MemberStatus &member : status.members) {
         if (!member.inProject)
@@ -104,9 +104,9 @@ Advice unhealthyHint(const ClusterStatus &status, const QString &projectFile)
                        taskCommand(TaskId::Logs, QStringLiteral("%1 MEMBER").arg(projectFile))});
     // Patroni ends the crash recovery of a copy that was never started as if it led: it then has a checkpoint that the leader has not.
     return advise(
-        ClusterText::tr("%1 is running but not streaming; find the cause with %2. If the log repeats \"invalid record "
-                        "length\", the member has diverged from the leader, for example after a power failure right "
-                        "after it was initialized. Reinitialize it with %3"),
+        ClusterText::tr(
+            "%1 is running but not streaming; find the cause with %2. Only if it connects to the leader and its log "
+            "still repeats \"invalid record length\", it has diverged; then reinitialize it with %3"),
         {recovers->name, taskCommand(TaskId::Logs),
          taskCommand(TaskId::Reinit, QStringLiteral("%1 %2").arg(projectFile, recovers->name), recovers->name)});
 }

@@ -254,6 +254,16 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     return member;
 }
 
+void markUnreadMembers(ClusterStatus &status, const ClusterFacts &facts)
+{
+    for (MemberStatus &member : status.members) {
+        if (facts.contains(member.name))
+            continue;
+        member.state = QStringLiteral("unknown");
+        status.isListUnread = true;
+    }
+}
+
 /// Adds the members that Patroni lists and the project lacks. Without etcd the list is out of date; then only a leader that still confirms
 /// itself to the other members, in failsafe mode, is known to be there.
 void addMembersNotInProject(ClusterStatus &status, const Project &project, const QJsonArray &listed)
@@ -450,6 +460,8 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         if (isLeaderRole(status.members.back().role))
             status.leader = host.name;
     }
+    if (status.store.silent || list.isEmpty())
+        markUnreadMembers(status, facts);
     status.site = siteStatus(project, facts);
     addRepositories(status, project, facts);
     addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());

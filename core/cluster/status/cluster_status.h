@@ -23,7 +23,7 @@ struct MemberStatus {
     QString name;
     QString address;
     MemberRole role = MemberRole::Missing;
-    MemberState state; ///< "missing" when nobody lists it
+    MemberState state; ///< "missing" when nobody lists it; "unknown" when neither it nor a list was read
     int timeline = 0;
     std::optional<qint64>
         lag; ///< bytes behind the leader, as old as Patroni's loop; absent for the leader and when unknown
@@ -205,6 +205,10 @@ struct ClusterStatus {
     /// All unlogged tables, as a replica or a standby leader lists them. They do not know which have rows.
     QStringList unloggedOnReplicas{};
     QStringList localCommits{}; ///< see localCommitScopes()
+    /// No current member list was read, and a member did not answer. An empty `leader` then does not mean that there is none.
+    bool isListUnread = false;
+
+    [[nodiscard]] bool isLeaderUnknown() const { return leader.isEmpty() && isListUnread; }
 
     [[nodiscard]] RepositoryStatus repository(int number) const
     {

@@ -68,22 +68,24 @@ QString fullDataDisk(const Project &project, const HostFacts &facts)
 
 Advice unmountedDiskAdvice(const QString &host, const QString &mountPoint, bool isInFstab)
 {
-    return advise(isInFstab
-                      ? ClusterText::tr("On %1, attach the disk if it is missing, and run: sudo mount %2. Then run %3.")
-                      : ClusterText::tr("On %1, add the disk to /etc/fstab, and run: sudo mount %2. Then run %3."),
-                  {host, mountPoint, taskCommand(TaskId::Recover, "PROJECT")});
+    const QString sentence =
+        isInFstab
+            ? ClusterText::tr(
+                "On %1, attach the disk if it is missing and run sudo mount %2, then recover the cluster.")
+            : ClusterText::tr("On %1, add the disk to /etc/fstab and run sudo mount %2, then recover the cluster.");
+    return withCommand(sentence.arg(host, mountPoint), taskCommand(TaskId::Recover, "PROJECT"));
 }
 
 Advice fullDiskAdvice(const QString &host, const QString &mountPoint, const QString &candidate)
 {
-    QString advice = ClusterText::tr("Free space in %2 on %1, or enlarge the disk; Patroni then starts PostgreSQL "
-                                     "again. Do not delete files in pg_wal.")
-                         .arg(host, mountPoint);
     if (candidate.isEmpty())
-        return advice;
-    return joinAdvice({advice, advise(ClusterText::tr("To resume writes sooner, fail over to %1, which has free space: "
-                                                      "%2. Commits that %1 has not received are lost."),
-                                      {candidate, taskCommand(TaskId::Failover, "PROJECT %1", candidate)})});
+        return ClusterText::tr("Free space in %2 on %1 without deleting files in pg_wal, or enlarge the disk; Patroni "
+                               "then starts PostgreSQL again.")
+            .arg(host, mountPoint);
+    return withCommand(ClusterText::tr("Free space in %2 on %1 without deleting files in pg_wal, or fail over to %3 "
+                                       "and lose the commits that it has not received.")
+                           .arg(host, mountPoint, candidate),
+                       taskCommand(TaskId::Failover, "PROJECT %1", candidate));
 }
 
 } // namespace howdah

@@ -33,6 +33,8 @@ struct EtcdStatus {
     [[nodiscard]] int votingWithout(const QString &host) const;
     /// Votes that may yet be lost; negative: no quorum.
     [[nodiscard]] int spare() const { return voting() - needed(); }
+    /// False if no member that was reached has a quorum, while those that were not reached could form one.
+    [[nodiscard]] bool isQuorumKnown() const { return healthy() > 0 || std::ssize(voters) - reached() < needed(); }
     [[nodiscard]] qint64 size() const;     ///< of the largest database
     [[nodiscard]] QString version() const; ///< the oldest
 };

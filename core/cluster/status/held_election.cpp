@@ -76,19 +76,18 @@ Advice wayOutOf(const HeldElection &held, const QStringList &missing)
 {
     const QString &name = held.newest.name;
     const QString who = missing.join(QStringLiteral(", "));
-    if (held.lost != 0 && !who.isEmpty())
-        return advise(HeldWords::tr("Bring %1 back online; no running member has the latest commits. Only if that is "
-                                    "impossible, fail over and lose those commits: %2."),
-                      {who, taskCommand(TaskId::Failover, "PROJECT %1", name)});
-    const Advice failover =
-        advise(HeldWords::tr("A manual failover is required: %1. That member has the latest commits of all running "
-                             "members. Do not reinitialize any member until the failover completes."),
-               {taskCommand(TaskId::Failover, "PROJECT %1", name)});
-    return who.isEmpty()
-               ? failover
-               : joinAdvice(
-                   {HeldWords::tr("If possible, bring %1 back online first, in case it has newer commits.").arg(who),
-                    failover});
+    const QString sentence =
+        who.isEmpty() ? HeldWords::tr("Fail over to %1, which has the latest commits of all running members, and "
+                                      "reinitialize no member before that.")
+                            .arg(name)
+        : held.lost != 0
+            ? HeldWords::tr(
+                  "Bring %1 back online; only if that is impossible, fail over to %2 and lose the latest commits.")
+                  .arg(who, name)
+            : HeldWords::tr("Bring %1 back online in case it has newer commits, or fail over to %2; reinitialize no "
+                            "member before that.")
+                  .arg(who, name);
+    return withCommand(sentence, taskCommand(TaskId::Failover, "PROJECT %1", name));
 }
 
 } // namespace howdah

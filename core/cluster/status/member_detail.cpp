@@ -1,5 +1,6 @@
 #include "core/cluster/status/member_detail.h"
 
+#include "core/facts/host/fstab.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <algorithm>
@@ -93,6 +94,10 @@ std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts)
     paths << facts.control.keys() << externalDirectories(project) << linkedDirectories(facts);
     std::vector<Mount> found;
     for (const QString &path : paths) {
+        // The filesystem below the mount point of a missing disk does not hold the data.
+        const auto isMissing = [&](const QString &mountPoint) { return isUnmountedAbove(mountPoint, path, facts); };
+        if (project.disks.mode != DiskMode::None && std::ranges::any_of(project.disks.mountPoints, isMissing))
+            continue;
         const Mount *best = mountOf(path, facts);
         const bool known = best != nullptr && std::any_of(found.begin(), found.end(), [&](const Mount &mount) {
                                return mount.target == best->target;

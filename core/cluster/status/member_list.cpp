@@ -25,6 +25,20 @@ int newestTimelineIn(const QJsonObject &list)
 
 } // namespace
 
+QStringList staleHosts(const ClusterFacts &facts)
+{
+    constexpr qint64 oldestMilliseconds = 30'000;
+    qint64 newest = 0;
+    for (const HostFacts &host : facts)
+        newest = std::max(newest, askedAt(host));
+    QStringList stale;
+    for (const auto &[name, host] : facts.asKeyValueRange()) {
+        if (host.clock > 0 && askedAt(host) < newest - oldestMilliseconds)
+            stale << name;
+    }
+    return stale;
+}
+
 QJsonObject memberList(const ClusterFacts &facts)
 {
     constexpr qint64 pollMilliseconds = 15'000;

@@ -10,4 +10,7 @@ namespace howdah {
 /// a failover, so of the lists of one poll, only those with the newest timeline count.
 [[nodiscard]] QJsonObject memberList(const ClusterFacts &facts);
 
+/// The hosts whose last answer is so much older than the newest one that it counts as unread.
+[[nodiscard]] QStringList staleHosts(const ClusterFacts &facts);
+
 } // namespace howdah

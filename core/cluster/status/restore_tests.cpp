@@ -259,13 +259,13 @@ QString restoreTestAdvice(const RestoreTestRun &run)
     if (isOneOf("no-backup backup-damaged replay"))
         return ClusterText::tr("Take a full backup now, then run the restore test again.");
     if (isOneOf("repository-damaged"))
-        return ClusterText::tr("Take a full backup now. The test fails until the damaged files have expired.");
+        return ClusterText::tr("Take a full backup now; the test fails until the damaged files have expired.");
     if (isOneOf("amcheck checksums database"))
-        return ClusterText::tr("Check the same objects on the leader. If they are intact there, take a full backup and "
+        return ClusterText::tr("Check the same objects on the leader; if they are intact there, take a full backup and "
                                "run the restore test again.");
     if (isOneOf("sql"))
         return ClusterText::tr(
-            "Check the data, or correct backup.test.sql and deploy. Then run the restore test again.");
+            "Check the data, or correct backup.test.sql and deploy, then run the restore test again.");
     if (isOneOf("no-space"))
         return ClusterText::tr("Free or add disk space on one member, then run the restore test again.");
     if (isOneOf("directory"))

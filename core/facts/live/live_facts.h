@@ -116,6 +116,20 @@ struct PoolerFact {
     std::optional<qint64> pausedFor{}; ///< seconds; absent if it is not paused or the start of the pause is unknown
 };
 
+/// A TCP connection to a service of another host.
+struct LinkFact {
+    enum class Result {
+        Open,
+        Lossy, ///< it was established after a retransmission
+        Refused,
+        Silent ///< it timed out, or there is no route
+    };
+    QString host;
+    QString service; ///< "postgres", "patroni", "etcd" or "etcd-peer"
+    int port = 0;
+    Result result = Result::Open;
+};
+
 /// What an etcd member says of itself. It answers without a quorum, too.
 struct EtcdFact {
     QString member; ///< its ID, decimal

@@ -231,6 +231,7 @@ proxy_statistics() {
         elif have python3; then
             bounded "$patience" python3 -c "$(cat core/tools/scripts/haproxy_command.py)" "$at" 'show stat'
         fi
+        case $? in 124 | 137) printf 'howdah-no-answer no answer within %s s\n' "$patience" ;; esac
         return
     done <"$proxy_config"
 }
@@ -258,6 +259,11 @@ test_servers() {
     if [ -d "$shell_dir" ] && read -r expires <"$shell_dir/servers-open" && [ "$uptime" -lt "$expires" ]; then return; fi
     closed=$(closed_servers)
     if [ -n "$closed" ]; then printf '%s\n' "$closed"; elif [ -d "$shell_dir" ]; then echo "$((uptime + 5))" >"$shell_dir/servers-open"; fi
+}
+
+# LINK…
+links() {
+    [ $# -eq 0 ] || job links-to-hosts bounded 8 python3 -I -S -c "$(cat core/facts/live/probe_links.py)" "$tls" "$@"
 }
 
 services() {

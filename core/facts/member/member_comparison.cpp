@@ -44,7 +44,7 @@ MemberDifference missingOn(const QString &host, const Requirement &requirement)
         hint = FactsText::tr("On %1, install the library's package in the version that the database uses.");
     } else if (kind == QLatin1String("locale") || kind == QLatin1String("collation")) {
         what = FactsText::tr("%1 is missing locale %2, which %3 uses.");
-        hint = FactsText::tr("Install or generate the locale on %1. If PostgreSQL is running there, restart it.");
+        hint = FactsText::tr("Install or generate the locale on %1, and restart PostgreSQL if it is running there.");
     } else if (kind == QLatin1String("dictionary")) {
         what = FactsText::tr("%1 is missing text search file %2, which %3 uses.");
         hint = FactsText::tr("Copy the file from the leader to PostgreSQL's tsearch_data directory on %1.");
@@ -127,7 +127,8 @@ void addUnlistedPlugins(const HostFacts &leader, Differences &found)
                  FactsText::tr("Consumers cannot connect to %1, because output_plugin_libraries on %2 does "
                                "not list its plugin %3.")
                      .arg(userOf(plugin), leader.host, plugin.name),
-                 FactsText::tr("Deploy to add the plugin. If the project sets that parameter, add it there first.")});
+                 FactsText::tr(
+                     "Deploy to add the plugin, after adding it to the project if that sets the parameter.")});
     }
 }
 
@@ -205,10 +206,10 @@ MemberDifference archiveDifference(const HostFacts &member, const HostFacts &lea
     const QString copy = FactsText::tr("Copy the values of %1 from %2 to the end of postgresql.base.conf in the data "
                                        "directory of %3, and reload that member.");
     if (difference.critical && discardsWal(leader)) {
-        difference.what = FactsText::tr("The leader %1 discards WAL instead of archiving it; %2 is set up to archive.")
+        difference.what = FactsText::tr("The leader %1 discards WAL instead of archiving it, so the archive needs a "
+                                        "new base backup; %2 is set up to archive.")
                               .arg(leader.host, member.host);
-        difference.hint = copy.arg(names, member.host, leader.host) + QLatin1Char(' ')
-                          + FactsText::tr("Then take a new base backup, because the archive has a gap.");
+        difference.hint = copy.arg(names, member.host, leader.host);
         return difference;
     }
     difference.what =
@@ -318,7 +319,7 @@ std::vector<MemberDifference> compareWithLeader(const HostFacts &member, const H
              false,
              FactsText::tr("Reading the databases on %1 failed or timed out, so the member comparison is incomplete.")
                  .arg(member.host),
-             FactsText::tr("Check that the user postgres can connect to every database on %1. If the host is busy, try "
+             FactsText::tr("Check that the user postgres can connect to every database on %1; if the host is busy, try "
                            "again later.")
                  .arg(member.host)});
     if (member.host == leader.host) {

@@ -109,7 +109,7 @@ void addProjectRule(const Project &project, qsizetype index, const QString &text
             {index,
              AccessText::tr("PgBouncer cannot enforce the rule \"%1\", because the pooler does not support %2")
                  .arg(text, part),
-             AccessText::tr("%1 Alternatively, set pooler.enabled to false.").arg(remedy)});
+             AccessText::tr("%1 Alternatively, turn off pooler.enabled.").arg(remedy)});
     };
     const HbaLine line = parseHbaLine(text).value_or(HbaLine());
     if (line.type == u"local" || (line.type == u"hostssl" && !project.security.tls))

@@ -106,7 +106,7 @@ void checkMonitoring(const Project &project, Findings &findings)
         if (hasReceiver(monitoring) || monitoring.heartbeat)
             findings.warning("alerting-off", QStringLiteral("monitoring.prometheus"),
                              Text::tr("alert receivers are configured, but no Prometheus is deployed to notify them"),
-                             Text::tr("Set monitoring.prometheus to true, or remove the receivers."));
+                             Text::tr("Turn on monitoring.prometheus, or remove the receivers."));
         return;
     }
     for (qsizetype i = 0; i < monitoring.hosts.size(); ++i) {

@@ -45,7 +45,7 @@ void checkPooledDatabases(const Project &project, Findings &findings)
         if (database.name == u"pgbouncer" || database.name == poolerRole)
             findings.problem("pooler-name", path + QStringLiteral(".name"),
                              Text::tr("the pooler reserves the database name \"%1\"").arg(database.name),
-                             Text::tr("Choose another name, or set pooler.enabled to false."));
+                             Text::tr("Choose another name, or turn off pooler.enabled."));
         if (database.owner == poolerRole)
             findings.problem("pooler-name", path + QStringLiteral(".owner"),
                              Text::tr("the role name \"%1\" is reserved").arg(database.owner),
@@ -68,12 +68,12 @@ void checkPooler(const Project &project, Findings &findings)
     if (project.isForeign()) {
         findings.problem("pooler-foreign", field,
                          Text::tr("the pooler is not available for a cluster that another tool deployed"),
-                         Text::tr("Adopt the cluster first, or set pooler.enabled to false."));
+                         Text::tr("Adopt the cluster first, or turn off pooler.enabled."));
         return;
     }
     if (!hasPooler(project)) {
         findings.problem("pooler-balancer", field, Text::tr("the pooler requires a load balancer"),
-                         Text::tr("Give a host the role haproxy, or set pooler.enabled to false."));
+                         Text::tr("Give a host the role haproxy, or turn off pooler.enabled."));
         return;
     }
     checkPoolSizes(project, findings);

@@ -17,7 +17,7 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "a file system on the host is read-only"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "Check dmesg for disk errors. Repair and remount the file system, then try again.")},
-    {"out-of-memory", u"Out of memory: Killed process|Cannot allocate memory",
+    {"out-of-memory", u"Out of memory: Killed process|(?<!shared memory: )Cannot allocate memory",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host ran out of memory"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Add memory to the host or lower the memory settings, then try again.")},
 

@@ -2,6 +2,8 @@
 
 #include "core/facts/gather.h"
 #include "core/facts/host/haproxy_instance.h"
+#include "core/facts/member/member_role.h"
+#include "core/facts/member/member_state.h"
 #include "core/facts/member/requirements.h"
 #include "core/plan/context.h"
 #include "core/plan/planner.h"
@@ -128,6 +130,25 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     return request;
 }
 
+QStringList linksOf(const Project &project, const Host &host)
+{
+    QStringList links;
+    if (!host.has(Role::Postgres) || project.isForeign())
+        return links;
+    for (const Host &other : project.hosts) {
+        const auto add = [&](bool isNeeded, const char *service, int port) {
+            if (isNeeded && other.name != host.name)
+                links << QStringList{other.name, QLatin1String(service), QString::number(port), other.memberAddress()}
+                             .join(u' ');
+        };
+        add(other.has(Role::Postgres), "postgres", project.postgres.port);
+        add(other.has(Role::Postgres), "patroni", project.patroni.restPort);
+        add(other.has(Role::Etcd), "etcd", project.etcd.clientPort);
+        add(other.has(Role::Etcd) && host.has(Role::Etcd), "etcd-peer", project.etcd.peerPort);
+    }
+    return links;
+}
+
 // The expensive checks run only on the primary, with a time limit. They list the repository, and never download WAL or data files. An ordinary
 // poll reads only what PostgreSQL has in shared memory. A check that does not complete is reported as unknown.
 FactRequest healthRequest(const Project &project, const Host &host)
@@ -135,6 +156,7 @@ FactRequest healthRequest(const Project &project, const Host &host)
     FactRequest request = watchRequest(project, host, Look::Repository);
     request.health = host.has(Role::Postgres);
     request.sizes = request.health;
+    request.links = linksOf(project, host);
     return request;
 }
 
@@ -172,22 +194,55 @@ void ClusterWatch::lookAgain()
     paceChanges_.notify_all();
 }
 
-void ClusterWatch::runOnMembers(const Command &command, OutputHandler handler)
+void ClusterWatch::attend(bool hasOutage, bool showsFigures)
 {
     const std::scoped_lock lock(paceMutex_);
-    request_.emplace(command, std::move(handler));
-    ++requests_;
+    if (hasOutage_)
+        lastChange_ = std::chrono::steady_clock::now();
+    hasOutage_ = hasOutage;
+    showsFigures_ = showsFigures;
 }
 
-void ClusterWatch::serveRequest(Talk &talk, const std::stop_token &stop)
+bool ClusterWatch::isCalm() const
+{
+    return !hurried_ && !hasOutage_ && !showsFigures_ && std::chrono::steady_clock::now() - lastChange_ > options_.calm;
+}
+
+void ClusterWatch::runOnHosts(const QString &name, Request request)
+{
+    const std::scoped_lock lock(paceMutex_);
+    pending_.insert(name, {++requests_, std::move(request)});
+}
+
+void ClusterWatch::serveRequests(const QString &host, Talk &talk, const std::stop_token &stop)
 {
     std::unique_lock lock(paceMutex_);
-    if (hurried_ || !request_ || std::exchange(talk.request, requests_) == requests_)
+    if (hurried_)
         return;
-    const std::pair<Command, OutputHandler> request = *request_;
+    const int served = std::exchange(talk.request, requests_);
+    const QList<std::pair<int, Request>> pending = pending_.values();
     lock.unlock();
-    if (const Result<CommandOutput> output = talk.transport->run(request.first, stop))
-        request.second(*output);
+    for (const auto &[number, request] : pending) {
+        if (number <= served)
+            continue;
+        if (const Result<CommandOutput> output = talk.transport->run(request.command(host), stop))
+            request.handler(host, *output);
+    }
+}
+
+void ClusterWatch::followSignal(const HostFacts &facts, Talk &talk)
+{
+    QStringList words{QString::number(facts.listeners.size()), reportedState(facts), name(reportedRole(facts))};
+    for (const QJsonValue member : facts.patroniCluster.value_or(QJsonObject()).value(u"members").toArray())
+        words << member[u"role"].toString() << member[u"state"].toString()
+              << QString::number(member[u"timeline"].toInt());
+    const QString before = std::exchange(talk.signal, words.join(u' '));
+    if (before == talk.signal && facts.operations.runs.empty())
+        return;
+    const std::scoped_lock lock(paceMutex_);
+    lastChange_ = std::chrono::steady_clock::now();
+    if (!before.isEmpty() && before.section(u' ', 2) != talk.signal.section(u' ', 2))
+        talk.wholeLooks = 0; // Patroni's history may have grown
 }
 
 /// Until the next question; a hurry that begins ends it for a member, a wish for everybody. False = stopped.
@@ -197,7 +252,8 @@ bool ClusterWatch::pause(const Host &host, const Talk &talk, std::chrono::millis
     std::unique_lock lock(paceMutex_);
     const bool isMember = host.has(Role::Postgres);
     const bool hurried = hurried_ && isMember;
-    paceChanges_.wait_for(lock, stop, hurried ? options_.hurried : std::max(atLeast, options_.interval),
+    paceChanges_.wait_for(lock, stop,
+                          hurried ? options_.hurried : std::max(atLeast, options_.interval * (isCalm() ? 2 : 1)),
                           [&] { return (hurried_ && isMember && !hurried) || wishes_ != talk.wish; });
     return !stop.stop_requested();
 }
@@ -208,7 +264,11 @@ Look ClusterWatch::nextLook(const Host &host, Talk &talk)
     const auto now = std::chrono::steady_clock::now();
     const bool isWished = std::exchange(talk.wish, wishes_) != wishes_;
     talk.isWished = isWished || !std::exchange(talk.hasBegun, true);
-    const auto apart = hurried_ ? options_.hurriedServices : options_.services;
+    const auto apart = hurried_ ? options_.hurriedServices : options_.services * (isCalm() ? 4 : 1);
+    if (!std::exchange(talk.knewOfOutage, hasOutage_) && hasOutage_)
+        talk.servicesAsked.reset();
+    if (isWished)
+        lastChange_ = now;
     if (isWished) { // the repository's turn comes next: it may have changed, too
         talk.wholeLooks = 0;
         talk.healthDue = {};
@@ -237,13 +297,16 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     const auto now = std::chrono::steady_clock::now();
     const bool checksHealth = look == Look::Repository && !talk.isReplica && now >= talk.healthDue;
     FactRequest request = checksHealth ? healthRequest(project_, host) : watchRequest(project_, host, look);
-    constexpr int measuresEvery = 8; // reads of the repository, which is about five minutes
+    if (look == Look::Repository || (look == Look::Services && talk.knewOfOutage))
+        request.links = linksOf(project_, host);
+    constexpr int measuresEvery = 8; // reads of the repository
     request.sizes = host.has(Role::Postgres) && look == Look::Repository
                     && (talk.wholeLooks - 1) % (options_.backupsEvery * measuresEvery) == 0;
     Result<HostFacts> facts = gatherFacts(host.name, request, *talk.transport, stop);
     if (!facts)
         return facts;
     shareRequirements(*facts, talk, stop);
+    followSignal(*facts, talk);
     if (const QString start = serverStart(*facts);
         !start.isEmpty() && std::exchange(talk.serverStart, start).value_or(start) != start)
         talk.wholeLooks = 0;
@@ -303,8 +366,8 @@ void ClusterWatch::watch(const Host &host, const std::stop_token &stop)
             const std::scoped_lock lock(mutex_);
             sink_({host.name, QDateTime::currentMSecsSinceEpoch(), std::move(facts), look});
         }
-        if (talk.transport && host.has(Role::Postgres))
-            serveRequest(talk, stop);
+        if (talk.transport)
+            serveRequests(host.name, talk, stop);
         if (!pause(host, talk, rest, stop))
             return;
     }

@@ -28,6 +28,8 @@ struct WatchOptions {
     std::chrono::milliseconds silence{3000};
     /// Interval of the health checks on the primary. They also run after lookAgain() and when the list of backups changes.
     std::chrono::milliseconds healthChecks = std::chrono::minutes(5);
+    /// When no member has reported a change for this long, `interval` is doubled and `services` is quadrupled.
+    std::chrono::milliseconds calm = std::chrono::minutes(1);
 };
 
 /// What a host is asked about: each of these takes in the one before it.
@@ -54,7 +56,10 @@ using HostSampleSink = std::function<void(const HostSample &)>;
 /// When PostgreSQL started, as Patroni reports it; "" = unknown. Settings read before another start are out of date.
 [[nodiscard]] QString serverStart(const HostFacts &facts);
 
-/// Look::Repository with the health checks.
+/// For FactRequest::links: the connections that a member and its etcd need. Empty for other hosts, which may lack Python.
+[[nodiscard]] QStringList linksOf(const Project &project, const Host &host);
+
+/// Look::Repository with the health checks and the links.
 [[nodiscard]] FactRequest healthRequest(const Project &project, const Host &host);
 
 /// Asks every host of a project again and again, each in a thread of its own: a host that is lost keeps nobody else waiting. Begins with the
@@ -71,11 +76,18 @@ public:
     /// Every host is asked at once, and about all but its backups: something was changed. Any thread.
     void lookAgain();
 
-    /// Called from the watch's threads, possibly from several at once.
-    using OutputHandler = std::function<void(const CommandOutput &)>;
-    /// Runs a read-only command once on each member, after its next poll that succeeds outside a hurry. Replaces an earlier request.
-    /// Any thread.
-    void runOnMembers(const Command &command, OutputHandler handler);
+    /// Any thread. Polls stay frequent while there is an outage or somebody watches the figures. During an outage, the members also
+    /// test their connections to each other.
+    void attend(bool hasOutage, bool showsFigures);
+
+    struct Request {
+        std::function<Command(const QString &host)> command;
+        /// Both are called from the watch's threads, possibly from several at once.
+        std::function<void(const QString &host, const CommandOutput &)> handler;
+    };
+    /// Runs a read-only command once on each host, after its next poll that succeeds outside a hurry. Replaces an earlier request of
+    /// that name. Any thread.
+    void runOnHosts(const QString &name, Request request);
 
 private:
     /// What the watch keeps of one host between two questions.
@@ -91,7 +103,9 @@ private:
         QJsonValue backups; // as last listed
         bool isReplica = false;
         std::optional<QString> serverStart;
-        int request = 0;    // the last of runOnMembers() that was served
+        int request = 0; // the last of runOnHosts() that was served
+        QString signal;  // what its last answer said of roles, states and ports
+        bool knewOfOutage = false;
         int leaderList = 0; // the last version of leader_ that was followed
     };
 
@@ -99,7 +113,9 @@ private:
     [[nodiscard]] Look nextLook(const Host &host, Talk &talk);
     [[nodiscard]] Result<HostFacts> ask(const Host &host, Look look, Talk &talk, const std::stop_token &stop);
     void shareRequirements(HostFacts &facts, Talk &talk, const std::stop_token &stop);
-    void serveRequest(Talk &talk, const std::stop_token &stop);
+    void followSignal(const HostFacts &facts, Talk &talk);
+    [[nodiscard]] bool isCalm() const; // with paceMutex_
+    void serveRequests(const QString &host, Talk &talk, const std::stop_token &stop);
     [[nodiscard]] bool pause(const Host &host, const Talk &talk, std::chrono::milliseconds atLeast,
                              const std::stop_token &stop);
 
@@ -111,12 +127,15 @@ private:
     std::mutex paceMutex_;
     std::condition_variable_any paceChanges_;
     bool hurried_ = false;
-    std::optional<std::pair<Command, OutputHandler>> request_;
-    MemberFacts leader_;                // for replicas that skip their databases
-    int leaderLists_ = 0;               // how often its requirements have changed
-    int requests_ = 0;                  // how often runOnMembers() was called
-    int wishes_ = 0;                    // how often lookAgain() was called
-    std::vector<std::jthread> threads_; // last: they end first
+    bool hasOutage_ = false;
+    bool showsFigures_ = false;
+    std::chrono::steady_clock::time_point lastChange_ = std::chrono::steady_clock::now();
+    QMap<QString, std::pair<int, Request>> pending_; // with the number of its call
+    MemberFacts leader_;                             // for replicas that skip their databases
+    int leaderLists_ = 0;                            // how often its requirements have changed
+    int requests_ = 0;                               // how often runOnHosts() was called
+    int wishes_ = 0;                                 // how often lookAgain() was called
+    std::vector<std::jthread> threads_;              // last: they end first
 };
 
 } // namespace howdah

@@ -20,7 +20,7 @@ Result<> requireTestableReceivers(const Project &project, const PlanInputs &inpu
     if (monitorHosts(project).empty() || receiversOf(project.monitoring).empty())
         return fail(ErrorKind::Usage,
                     WorkflowText::tr("cluster %1 has no monitor host or no receiver for alerts").arg(project.cluster),
-                    WorkflowText::tr("Set monitoring.prometheus to true, and add a receiver."));
+                    WorkflowText::tr("Turn on monitoring.prometheus, and add a receiver."));
     for (const RequiredSecret &secret : monitoringSecrets(project)) {
         if (inputs.secrets.value(secret.name).isEmpty())
             return fail(ErrorKind::Usage, WorkflowText::tr("the %1 is missing").arg(secret.label),

@@ -65,14 +65,13 @@ Error TestDelivery::failure(QString report) const
                                       "monitoring.ca_file to its certificate."));
     if (isEmail && has("(?i)(^|: )530 .*STARTTLS"))
         return error(WorkflowText::tr("the SMTP server requires TLS"),
-                     WorkflowText::tr("Set monitoring.email.tls to true."));
+                     WorkflowText::tr("Turn on monitoring.email.tls."));
     if (isEmail && has("(^|: )53[045]\\b"))
         return error(WorkflowText::tr("the SMTP server rejected the login"),
                      WorkflowText::tr("Check monitoring.email.user and the secret %1.").arg(secretName));
     if (isEmail && has("advertise the STARTTLS"))
         return error(WorkflowText::tr("the SMTP server does not offer STARTTLS"),
-                     WorkflowText::tr("Use port 587 or 465. For a relay without TLS and login, set "
-                                      "monitoring.email.tls to false."));
+                     WorkflowText::tr("Use port 587 or 465. For a relay without TLS and login, turn off monitoring.email.tls."));
     if (isEmail && has("(^|: )[45]\\d\\d[ -]"))
         return error(
             WorkflowText::tr("the SMTP server rejected the message"),

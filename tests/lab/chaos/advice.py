@@ -1,17 +1,15 @@
-"""Reads howdahctl status -o json, and prints the arguments of the first command in the advice of the first alert."""
+"""Reads howdahctl status -o json, and prints the arguments of the command that the first alert group advises."""
 
 import json
-import re
 import sys
 
-ARGUMENT = r"--[a-z-]+|pg\d|lb\d|patroni|etcd|haproxy|full|diff|incr|any|\d"
-COMMAND = re.compile(rf"howdahctl ([a-z-]+)(?: PROJECT| \S+\.howdah)?((?: (?:{ARGUMENT})\b)*)")
 READING = ("status", "logs", "activity", "history", "copies", "check", "plan", "manual")
 
 
 def advised(status):
-    advice = "".join(alert["next"] for alert in status.get("alerts", [])[:1])
-    return next((name + arguments for name, arguments in COMMAND.findall(advice) if name not in READING), "")
+    groups = status.get("alert_groups") or [{}]
+    words = [word for word in (groups[0].get("command") or "").split()[1:] if word != "PROJECT"]
+    return "" if not words or words[0] in READING or any(map(str.isupper, words)) else " ".join(words)
 
 
 if __name__ == "__main__":

@@ -5,11 +5,12 @@ Each line of a history is a JSON object with an "event"; times are seconds since
     row        writer, n, sent, at, server, xid, timeline, synchronous: an acknowledged insert
     fault      kind, hosts (separated by blanks), start, end
     round      step, end (of its faults and of a pause), healthy (when, or null)
-    status     start, end, healthy, alerts ("KIND HOST")
+    status     start, end, healthy, alerts ("KIND HOST"), first (a list of the first alert group)
     operation  name, command, target, start, end, exit; before and after (for each member that answers: started, and the
                timeline of a primary); found (whether the backup or the deployed value exists after the round)
     fence      host, at
     losses     timelines: the output of howdahctl history --losses
+    incidents  incidents: the output of howdahctl history --incidents at the end
     surviving  rows: on the leader at the end
     restored   rows: in a restore with plain pgBackRest
 """
@@ -17,6 +18,8 @@ Each line of a history is a JSON object with an "event"; times are seconds since
 import collections
 import json
 import sys
+
+import diagnosis
 
 RECOVERY_SECONDS = 300
 CONTROL_SECONDS = 90
@@ -240,14 +243,20 @@ RULES = [
     operations_keep_their_promises,
     refusals_change_nothing,
     advice_does_no_harm,
+    *diagnosis.RULES,
 ]
+
+
+def history_of(events):
+    history = collections.defaultdict(list)
+    for event in events:
+        history[event["event"]].append(event)
+    return history
 
 
 def violations(events):
     """Pairs of a rule's name and a description."""
-    history = collections.defaultdict(list)
-    for event in events:
-        history[event["event"]].append(event)
+    history = history_of(events)
     return [(rule.__name__, text) for rule in RULES for text in rule(history)]
 
 
@@ -258,6 +267,7 @@ def main():
             events += map(json.loads, file)
     counts, found = collections.Counter(event["event"] for event in events), violations(events)
     print(", ".join(f"{event}: {counts[event]}" for event in ("fault", "operation", "row", "status", "fence")))
+    print("diagnoses:", dict(collections.Counter(verdict for _, verdict in diagnosis.verdicts(history_of(events)))))
     for rule, text in found:
         print(f"{rule}: {text}")
     return 1 if found or not counts["row"] else 0

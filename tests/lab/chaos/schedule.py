@@ -1,4 +1,4 @@
-"""CLUSTER SEED FAULTS: prints a random schedule for the scenario `chaos`.
+"""CLUSTER SEED FAULTS [single]: prints a random schedule for the scenario `chaos`.
 
 The first line is "cluster default" or "cluster full". Each other line is one step, and can be deleted to shorten the schedule:
 
@@ -36,6 +36,7 @@ PORTS = {f"{port}-port-{direction}" for port in ("postgres", "rest", "etcd") for
 VICTIMS.update({kind: ["leader", "leader", "standby", "replica"] for kind in sorted(PORTS)})
 # The lab cannot combine these with another fault of the same host.
 EXCLUSIVE = {"power", "suspend", "disk-fails", "wal-disk-hangs", "data-disk-hangs"}
+MOMENTARY = {"backend-crashes", "postmaster-dies", "patroni-dies"}
 NETWORK = {"cut", "split", "packet-loss"} | PORTS
 ACTIONS = """pc-pause pc-pause pc-switchover pc-restart pc-reinit pc-edit-config reload-haproxy reload-patroni
     switchover restart reinit backup deploy""".split()
@@ -74,5 +75,17 @@ def schedule(cluster, seed, faults):
     return lines
 
 
+def single_faults(cluster, seed, faults):
+    """Every kind that lasts comes once before any repeats."""
+    rng = random.Random(f"single {cluster} {seed}")
+    kinds = [kind for kind in VICTIMS if kind not in MOMENTARY and (kind != "pooler-hangs" or cluster == "full")]
+    rng.shuffle(kinds)
+    chosen = (kinds[index % len(kinds)] for index in range(faults))
+    return [f"cluster {cluster}"] + [
+        f"fault {kind} {rng.choice(VICTIMS[kind])} {rng.randint(60, 75)}" for kind in chosen
+    ]
+
+
 if __name__ == "__main__":
-    print("\n".join(schedule(sys.argv[1], int(sys.argv[2]), int(sys.argv[3]))))
+    generate = single_faults if sys.argv[4:] == ["single"] else schedule
+    print("\n".join(generate(sys.argv[1], int(sys.argv[2]), int(sys.argv[3]))))

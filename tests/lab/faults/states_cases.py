@@ -110,9 +110,9 @@ CASES = [
     State("the login was taken away", state.on_host("replica", "mv /home/admin/.ssh/authorized_keys /home/admin/.ssh/kept", "mv /home/admin/.ssh/kept /home/admin/.ssh/authorized_keys"), (status(UNHEALTHY, "{replica} is unreachable", "(key|login|log in)"),)),
     State("no room in /tmp", state.on_host("replica", "mount -t tmpfs -o size=16k tmpfs /tmp && dd if=/dev/zero of=/tmp/full bs=16k count=1 2>/dev/null", "umount -l /tmp"), (status(HEALTHY), plan(code=HEALTHY))),
     # --- etcd -------------------------------------------------------------------------------------------------------------------------
-    State("one voter is off", state.on_host("replica", "systemctl stop etcd", "systemctl start etcd"), (status(UNHEALTHY, "One more failure loses quorum", "etcd is unavailable on {replica}"),)),
+    State("one voter is off", state.on_host("replica", "systemctl stop etcd", "systemctl start etcd"), (status(UNHEALTHY, "one more failure loses quorum", "etcd is unavailable on {replica}"),)),
     State("two voters are off", state.every(state.on_host("replica", "systemctl stop etcd", "systemctl start etcd"), state.on_host("other", "systemctl stop etcd", "systemctl start etcd")),
-          (status(UNHEALTHY, "1 of 3 members running, 2 required", "Start etcd on ({replica}, {other}|{other}, {replica});"), Told("recover", PENDING, ("[Ss]tart etcd",)))),
+          (status(UNHEALTHY, "1 of 3 members running, 2 required", "Start etcd on ({replica}, {other}|{other}, {replica}),"), Told("recover", PENDING, ("[Ss]tart etcd",)))),
     State("etcd's data belong to root", state.on_host("replica", "systemctl stop etcd; chown -R root:root /var/lib/etcd; systemctl start etcd; :", "systemctl stop etcd; chown -R etcd:etcd /var/lib/etcd; systemctl start etcd"),
           (status(UNHEALTHY, "etcd is unavailable on {replica}", "[Pp]ermission"),)),
     State("etcd is full", state.full_etcd, (status(UNHEALTHY, "etcd is out of space", never=("quorum lost", "Start etcd")), Told("deploy --yes", REFUSED, ("etcd is out of space",)),

@@ -45,7 +45,7 @@ def connect(person, program, project, secrets, address, key):
 def events(person, program, project, secrets, text):
     program.start("--secrets", secrets, project)
     person.press("Monitor")
-    person.tick("Events")
+    person.press("Events")
     person.await_text(text, 60)
 
 

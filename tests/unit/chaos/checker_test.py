@@ -102,7 +102,31 @@ def test_a_seed_gives_one_schedule_with_the_requested_faults():
         assert all(2 <= int(step[2]) <= 120 and (len(step) == 3 or can_overlap(step, step[4:])) for step in steps)
 
 
-def test_the_advice_is_the_first_command_that_changes_something():
-    text = "Read howdahctl logs PROJECT pg2. Then run howdahctl restart PROJECT --role any --pending, and wait."
-    assert advised({"alerts": [{"next": text}, {"next": "Run howdahctl deploy."}]}) == "restart --role any --pending"
-    assert advised({"alerts": [{"next": "Wait."}, {"next": "Run howdahctl deploy."}]}) == ""
+@pytest.mark.parametrize(
+    "command, arguments",
+    [("restart --role any PROJECT", "restart --role any"), ("logs PROJECT pg2", ""), ("failover PROJECT MEMBER", "")],
+)
+def test_the_advice_is_the_command_of_the_first_group_if_it_changes_something(command, arguments):
+    groups = [{"command": "howdahctl " + command}, {"command": "howdahctl deploy PROJECT"}]
+    assert advised({"alert_groups": groups}) == arguments
+
+
+@pytest.mark.parametrize(
+    "component, hosts, duration, broken",
+    [
+        ("host", ["pg1"], 35000, set()),
+        ("unknown", [], None, set()),
+        ("etcd", ["pg1"], 35000, {"names_the_fault"}),
+        ("host", ["pg2"], 35000, {"names_the_fault", "blames_no_healthy_host"}),
+        ("host", ["pg1"], 60000, {"has_an_incident_for_each_leader"}),
+    ],
+)
+def test_the_diagnosis_is_compared_with_the_injected_fault(component, hosts, duration, broken):
+    events = [
+        dict(event="fault", kind="power", hosts="pg1", start=20, end=90),
+        dict(status(60), first=[dict(component=component, hosts=hosts, cause="")]),
+        row(20, timeline=1),
+        row(55),
+        dict(event="incidents", incidents=[dict(timeline=1, duration_ms=duration)]),
+    ]
+    assert {rule for rule, _ in violations(events)} == broken

@@ -1,10 +1,14 @@
 #include "tests/unit/cluster/live_cluster.h"
 
+#include "core/base/task_table.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/tls/certificate.h"
 
+#include <gtest/gtest.h>
+
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 namespace howdah::test {
 
@@ -143,7 +147,14 @@ void LiveCluster::setList(const std::function<void(QJsonObject &)> &change)
 std::vector<Alert> LiveCluster::alerts(const std::vector<Alert> *before) const
 {
     const ClusterStatus seen = status();
-    return alertsOf({project, seen, facts, failures, now, leaderSeen}, before);
+    std::vector<Alert> found = alertsOf({project, seen, facts, failures, now, leaderSeen}, before);
+    // Every test of an alert also tests the form of its advice.
+    static const QRegularExpression unfit(QStringLiteral(R"(\. [A-Z]|howdahctl|\bttl\b|--(in-place|confirm|yes))"));
+    for (const Alert &alert : found) {
+        EXPECT_FALSE(withoutCommand(alert.next).contains(unfit)) << alert.next.toStdString();
+        EXPECT_LE(alert.next.tasks.size(), 1U) << alert.next.toStdString();
+    }
+    return found;
 }
 
 std::optional<Alert> LiveCluster::alert(AlertKind kind) const

@@ -269,6 +269,8 @@ TEST(Destruction, PythonRemovesDirectoriesInOnePlace)
                  {QStringLiteral("core/programs/howdah/server/layout.py"),
                   QStringLiteral("core/programs/howdah/member/final_wal.py"), // only its own copies of WAL
                   QStringLiteral("core/programs/howdah/member/losses.py"),
+                  QStringLiteral("core/programs/howdah/member/backlog_watch.py"), // only the spool of one repository
+                  QStringLiteral("core/programs/howdah/member/repository_watch.py"),
                   QStringLiteral("core/programs/howdah/settings/scratch.py"), // only its scratch clusters
                   QStringLiteral("core/programs/howdah/settings/drop_slots.py")});
 }

@@ -187,6 +187,7 @@ TEST(HostScripts, patroni_has_one_http_client)
 {
     EXPECT_EQ(
         matching(scriptsAndTemplates(), R"(/dev/tcp/|\bs_client\b|\b(curl|wget) |\bwrap_socket\b|\bHTTPConnection\b)"),
+        "core/facts/live/probe_links.py\n"
         "core/facts/live/resident_http.py\n"
         "core/facts/live/services.sh\n"
         "core/plan/recipes/patroni/await_certificate.sh\n"

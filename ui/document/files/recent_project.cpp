@@ -49,7 +49,9 @@ RecentHealth verdictOf(const ClusterStatus &status, const QDateTime &when)
     const auto hosts = static_cast<qsizetype>(status.members.size());
     const auto missing = std::count_if(status.members.begin(), status.members.end(),
                                        [](const MemberStatus &member) { return !member.isListed(); });
-    if (status.etcdVoters > 0 && status.etcdHealthy * 2 <= status.etcdVoters)
+    if (status.isLeaderUnknown())
+        return {State::Unknown, Words::tr("Leader unknown")};
+    if (status.etcdVoters > 0 && status.etcdHealthy * 2 <= status.etcdVoters && status.etcd.spare() < 0)
         return {State::Problem, Words::tr("etcd %1 of %2 members").arg(status.etcdHealthy).arg(status.etcdVoters)};
     if (status.leader.isEmpty())
         return {State::Problem, Words::tr("No leader")};

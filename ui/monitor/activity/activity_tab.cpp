@@ -45,8 +45,10 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
       cancel_(new QPushButton(tr("Cancel &query…"))),
       end_(new QPushButton(tr("Termi&nate session…")))
 {
+    member_->addItem({});
     for (const Host *host : project_.withRole(Role::Postgres))
-        member_->addItem(host->name);
+        member_->addItem(host->name, host->name);
+    member_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
     setMember(member);
     auto *memberLabel = new QLabel(tr("Membe&r"));
     memberLabel->setBuddy(member_);
@@ -75,12 +77,12 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     layout->addWidget(queries_, 1);
     layout->addWidget(oldest_);
     layout->addLayout(buttons);
-    connect(member_, &QComboBox::currentTextChanged, this, [this](const QString &name) {
-        outcome_->clear();
-        restart();
-        if (isActive())
-            Q_EMIT memberChosen(name);
+    connect(member_, &QComboBox::currentIndexChanged, this, [this](int index) {
+        followLeader();
+        if (isActive() && index > 0)
+            Q_EMIT memberChosen(member_->currentData().toString());
     });
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, &ActivityTab::followLeader);
     connect(switch_, &ViewSwitch::chosen, this, &ActivityTab::changeView);
     connect(sessions_, &QTreeWidget::itemSelectionChanged, this, &ActivityTab::updateButtons);
     connect(idle_, &QCheckBox::toggled, this, &ActivityTab::restart);
@@ -93,17 +95,33 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     connect(end_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::EndSession); });
     again_.setSingleShot(true);
     connect(&again_, &QTimer::timeout, this, &ActivityTab::look);
+    followLeader();
     updateButtons();
-}
-
-QString ActivityTab::member() const
-{
-    return member_->currentText();
 }
 
 void ActivityTab::setMember(const QString &member)
 {
-    member_->setCurrentText(member);
+    member_->setCurrentIndex(std::max(0, member_->findData(member)));
+}
+
+/// Without a leader, the member that was shown stays.
+void ActivityTab::followLeader()
+{
+    const ClusterStatus &status = workspace_.monitor.status();
+    const bool hasLeader = project_.findHost(status.leader) != nullptr;
+    QString member = member_->currentData().toString();
+    if (member.isEmpty())
+        member = hasLeader ? status.leader : shown_;
+    member_->setItemText(0, hasLeader ? tr("Leader (%1)").arg(status.leader) : tr("Leader (none at present)"));
+    for (const MemberStatus &one : status.members) {
+        if (const int index = member_->findData(one.name); index > 0)
+            member_->setItemText(index,
+                                 one.isListed() ? QStringLiteral("%1 · %2").arg(one.name, one.roleName()) : one.name);
+    }
+    if (std::exchange(shown_, member) == member)
+        return;
+    outcome_->clear();
+    restart();
 }
 
 void ActivityTab::setReadOnly(bool readOnly)

@@ -31,7 +31,7 @@ public:
 
     ActivityTab(Workspace &workspace, const QString &member, bool readOnly, QWidget *parent = nullptr);
 
-    void setMember(const QString &member); ///< ignored unless it is a database host of the project
+    void setMember(const QString &member); ///< anything but a database host of the project: follow the leader
     void setReadOnly(bool readOnly);
     void look();
     void showActivity(const Activity &activity);
@@ -46,7 +46,8 @@ protected:
     [[nodiscard]] const Background &worker() const override { return work_; }
 
 private:
-    [[nodiscard]] QString member() const;
+    [[nodiscard]] QString member() const { return shown_; }
+    void followLeader();
     void restart();
     void changeView(int view);
     void showRead(const QString &counts);
@@ -66,6 +67,7 @@ private:
     QString connectedHost_;                ///< of transport_
     int generation_ = 0;                   ///< answers to the polls of an earlier generation are dropped
     int pendingEnds_ = 0;                  ///< confirmed requests to cancel or terminate, which must not be interrupted
+    QString shown_;                        ///< the member whose sessions are polled
     QComboBox *member_;
     ViewSwitch *switch_;
     QLabel *counts_;

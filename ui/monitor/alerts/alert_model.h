@@ -6,7 +6,7 @@
 
 namespace howdah::ui {
 
-/// What is worth telling of the cluster, a row each, worst first: what, since when, and what to do.
+/// A row for each cause, worst first: what has failed, since when, and what to do. Its consequences can follow it.
 class AlertModel final : public QAbstractTableModel {
     Q_OBJECT
 
@@ -16,7 +16,10 @@ public:
     explicit AlertModel(QObject *parent = nullptr) : QAbstractTableModel(parent) {}
 
     void setFindings(const std::vector<MonitorFinding> &findings, qint64 now);
+    void setShowsConsequences(bool shows);
+    /// For the row of a consequence, its cause.
     [[nodiscard]] const MonitorFinding *at(int row) const;
+    [[nodiscard]] int consequences() const;
     [[nodiscard]] int problems() const;
     /// Everything as text, a paragraph each.
     [[nodiscard]] QString asText() const;
@@ -30,6 +33,8 @@ private:
     [[nodiscard]] QString sinceText(const Alert &alert) const;
 
     std::vector<MonitorFinding> findings_;
+    std::vector<std::pair<std::size_t, int>> rows_; ///< a finding, and its consequence or -1
+    bool showsConsequences_ = false;
     qint64 now_ = 0;
 };
 

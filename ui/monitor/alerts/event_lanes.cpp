@@ -1,6 +1,6 @@
 #include "ui/monitor/alerts/event_lanes.h"
 
-#include "ui/monitor/alerts/event_model.h"
+#include "ui/monitor/alerts/event_text.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/text.h"

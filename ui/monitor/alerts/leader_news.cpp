@@ -1,12 +1,10 @@
 #include "ui/monitor/alerts/leader_news.h"
 
 #include "core/base/moment.h"
-#include "core/cluster/journal/failover_loss.h"
 #include "ui/document/cluster_monitor.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>
-#include <QJsonArray>
 
 #include <algorithm>
 
@@ -17,16 +15,6 @@ namespace {
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::ui::LeaderNews)
 };
-
-/// Known once the old leader's member check has read its last WAL. Begins with a space; empty if nothing is known to be lost.
-QString lostTransactionsText(const ClusterMonitor &monitor, const QDateTime &since)
-{
-    const QJsonArray history = monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray());
-    const std::vector<ClusterEvent> losses = lossEvents(history, monitor.project().cluster, monitor.facts());
-    const bool hasLost =
-        std::ranges::any_of(losses, [&](const ClusterEvent &loss) { return loss.bad && loss.from >= since; });
-    return hasLost ? u' ' + Words::tr("Committed transactions were lost; Events lists them.") : QString();
-}
 
 /// %1 is the member.
 QString adviceForOldLeader(const ClusterMonitor &monitor, const QString &member)
@@ -51,13 +39,9 @@ QString adviceForOldLeader(const ClusterMonitor &monitor, const QString &member)
 LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
 {
     const std::optional<LeaderChange> &change = monitor.leaderChange();
-    if (!change)
+    if (!change || !change->isFailure)
         return {};
     const QDateTime today = QDateTime::fromMSecsSinceEpoch(now);
-    if (!change->isFailure)
-        return {Words::tr("The leader changed from %2 to %1 at %3.")
-                    .arg(change->to, change->from, clockText(change->firstSeen, today)),
-                {}};
     const QString event = Words::tr("%1 failed or was cut off at %2; %3 took over after %4.")
                               .arg(change->from, clockText(change->lastSeen, today), change->to,
                                    durationText(change->lastSeen.msecsTo(change->firstSeen)));
@@ -65,7 +49,7 @@ LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now)
     const auto old = std::ranges::find(status.members, change->from, &MemberStatus::name);
     if (status.leader != change->to || old == status.members.end()
         || (old->patroniAnswers && old->state.acceptsConnections()))
-        return {event + lostTransactionsText(monitor, change->lastSeen), {}};
+        return {};
     const QString loss = change->wasSynchronous
                              ? Words::tr("%1 was a synchronous replica, so it has every synchronous commit.")
                              : Words::tr("Commits that had not reached %1 are lost.");

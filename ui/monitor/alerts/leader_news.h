@@ -6,11 +6,11 @@ namespace howdah::ui {
 
 class ClusterMonitor;
 
-/// The last change of the leader, told as one event.
+/// A failover that Monitor has seen, until the old leader is back.
 struct LeaderNews {
-    QString event;  ///< "" = Monitor has seen none
-    QString advice; ///< what may be lost and what to do next; only after a failure, until the old leader is back
-    QString lost{}; ///< the old leader, with `advice`
+    QString event;  ///< "" = there is none
+    QString advice; ///< what may be lost and what to do next
+    QString lost{}; ///< the old leader
 };
 
 [[nodiscard]] LeaderNews leaderNewsOf(const ClusterMonitor &monitor, qint64 now);

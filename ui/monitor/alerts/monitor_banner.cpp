@@ -57,8 +57,9 @@ QString secondLine(const ClusterPicture &picture, const QDateTime &resumesAt)
         parts << (further == picture.findings.end() ? picture.news.advice : further->text);
     else if (!picture.headline.isEmpty() && other != picture.findings.end())
         parts << other->text;
-    else if (worst.level == AlertLevel::Problem && !worst.isExpected && !worst.cause.isEmpty())
-        parts << worst.cause.simplified();
+    else if ((picture.state() == State::Problem || worst.level == AlertLevel::Problem) && !worst.isExpected
+             && !worst.cause.isEmpty())
+        parts << withTaskNames(worst.cause).simplified();
     else if (!picture.paused)
         parts << picture.whatIf;
     if (picture.paused && resumesAt.isValid())
@@ -82,7 +83,7 @@ QString bannerWords(const ClusterPicture &picture, int problems, int warnings)
     if (picture.undeployed)
         return MonitorBanner::tr("Not deployed yet");
     if (picture.leader.isEmpty())
-        return MonitorBanner::tr("No leader");
+        return picture.isLeaderUnknown ? MonitorBanner::tr("Leader unknown") : MonitorBanner::tr("No leader");
     if (problems > 0)
         return MonitorBanner::tr("%n problem(s)", nullptr, problems);
     return warnings > 0 ? MonitorBanner::tr("%n warning(s)", nullptr, warnings) : MonitorBanner::tr("Healthy");
@@ -139,7 +140,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
 }
 
-void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)
+void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt, bool hasNews)
 {
     bool resumable = std::ranges::any_of(picture.findings, &MonitorFinding::resumable);
     chip_->setChip(bannerChip(picture));
@@ -154,7 +155,8 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
     whatIf_->setText(secondLine(picture, resumesAt));
-    whatIf_->setVisible(!whatIf_->text().isEmpty());
+    whatIf_->setVisible(!whatIf_->text().isEmpty()
+                        && !(hasNews && whatIf_->text() == picture.whatIf && !picture.whatIfIsBad));
     const std::optional<Alert> offered = alertToOffer(picture);
     // Resuming would discard the rows that only the second primary has.
     resumable = resumable && !(offered && offered->kind == AlertKind::SecondWriter);

@@ -16,8 +16,8 @@ class MonitorBanner final : public QWidget {
 public:
     explicit MonitorBanner(QWidget *parent = nullptr);
 
-    /// `resumesAt`: when a pause was promised to end, UTC; invalid = it was not.
-    void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {});
+    /// `resumesAt`: when a pause was promised to end, UTC; invalid = it was not. News takes the place of the forecast.
+    void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {}, bool hasNews = false);
     [[nodiscard]] QString text() const;
     void setAllowed(bool resume); ///< may what the banner offers be asked for?
 

@@ -1,5 +1,6 @@
 #include "ui/monitor/alerts/monitor_findings.h"
 
+#include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/alerts/alert_table.h"
 
 #include <QCoreApplication>
@@ -38,6 +39,18 @@ MonitorFinding silenceOf(const QString &host, AlertKind kind, const QString &tex
     return {State::Unknown, text, false, alert};
 }
 
+MonitorFinding findingOf(const AlertGroup &group, const ClusterMonitor &monitor)
+{
+    const Alert &first = monitor.alerts().at(group.alerts.front());
+    MonitorFinding finding{stateOf(first), group.headline, isResolvedByResume(first, monitor.status()), first};
+    finding.alert.cause = group.cause;
+    for (const std::size_t index : group.consequences) {
+        finding.consequences.push_back(monitor.alerts().at(index));
+        finding.state = worse(finding.state, stateOf(finding.consequences.back()));
+    }
+    return finding;
+}
+
 } // namespace
 
 QString resumeText(const Alert &alert)
@@ -72,11 +85,14 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
     std::vector<MonitorFinding> found;
     if (picture.waiting)
         return found;
-    for (const Alert &alert : monitor.alerts())
-        found.push_back({stateOf(alert), alert.what, isResolvedByResume(alert, monitor.status()), alert});
+    for (const AlertGroup &group : groupsOf(monitor.alerts(), monitor.status()))
+        found.push_back(findingOf(group, monitor));
     // A host that hangs has no error yet: what was seen of it last is old.
     for (const MemberView &member : picture.members) {
-        if (member.patroniSilent && !picture.expectsOutage(member.name))
+        const bool isExplained = std::ranges::any_of(found, [&](const MonitorFinding &finding) {
+            return finding.state == State::Problem && finding.alert.host == member.name;
+        });
+        if (member.patroniSilent && !isExplained && !picture.expectsOutage(member.name))
             found.push_back(silenceOf(member.name, AlertKind::MemberState,
                                       Words::tr("Patroni on %1 is not responding.").arg(member.name)));
         if (member.inProject && !member.reached && monitor.host(member.name).facts

@@ -125,14 +125,14 @@ QLayout *LogsTab::makeSearch()
     return row;
 }
 
-void LogsTab::showHost(const QString &host)
+void LogsTab::showHost(const QString &host, const QDateTime &until)
 {
     const QSignalBlocker quietHost(host_);
     const QSignalBlocker quietUnit(unit_);
     host_->setCurrentIndex(std::max(0, host_->findData(host)));
     unit_->setCurrentIndex(0);
-    moment_->clear();
-    until_ = {};
+    until_ = until.toLocalTime();
+    moment_->setText(until_.toString(u"yyyy-MM-dd HH:mm:ss"));
     isComplete_ = false;
     if (isActive())
         read();

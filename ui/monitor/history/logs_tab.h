@@ -26,8 +26,8 @@ public:
     /// `host`: whose lines are shown at first; "" = all hosts'.
     LogsTab(Workspace &workspace, const QString &host, QWidget *parent = nullptr);
 
-    /// Follows all services of this host; "" = of all hosts.
-    void showHost(const QString &host);
+    /// Shows all services of this host; "" = of all hosts. Without `until`, it follows them.
+    void showHost(const QString &host, const QDateTime &until = {});
     void read(); ///< anew, as the fields say
     void showNews(LogWatch::News news);
 

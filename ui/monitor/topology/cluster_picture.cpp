@@ -37,7 +37,7 @@ Chip chipOf(const MemberView &member, MemberRole role)
         return {Words::tr("Quorum replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
     if (member.synchronous)
         return {Words::tr("Sync replica"), Tone::Sync, std::nullopt, Glyph::SyncReplica};
-    if (!member.listed)
+    if (!member.listed || member.isRoleUnknown)
         return {Words::tr("Member"), Tone::Unknown};
     return replicaChip(Words::tr("Replica"));
 }
@@ -96,6 +96,9 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
     } else if (member.patroniSilent) {
         member.state = State::Unknown;
         member.stateText = Words::tr("Patroni is not responding");
+    } else if (member.isRoleUnknown && member.runs) {
+        member.state = State::Unknown;
+        member.reason = Words::tr("it has not confirmed that it is a replica");
     } else if (!member.runs) {
         member.state = member.stateText.contains(QLatin1String("fail")) || member.stateText == QLatin1String("crashed")
                            ? State::Problem
@@ -121,7 +124,7 @@ void judgeMember(MemberView &member, const MonitoredHost &host, const QString &w
 
 EdgeKind edgeTo(const MemberView &member, const ClusterStatus &status)
 {
-    if (status.leader.isEmpty() || !member.listed)
+    if (status.leader.isEmpty() || !member.listed || (member.isRoleUnknown && member.runs))
         return EdgeKind::Unknown;
     if (!member.runs || member.ahead || member.takesWrites || (member.patroniSilent && !member.lag))
         return EdgeKind::OutOfRotation;
@@ -143,6 +146,7 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.synchronous = isSynchronous(status.role);
     view.runs = status.state.acceptsConnections();
     view.inProject = status.inProject;
+    view.isRoleUnknown = !view.leads && !status.takesWrites && (status.isWritable || status.isRoleUnread);
     view.patroniSilent = view.inProject && view.reached && view.runs && !status.patroniAnswers;
     view.stateText = status.state;
     view.timeline = status.timeline;
@@ -203,7 +207,7 @@ QString headlineOf(const ClusterPicture &picture, qint64 now)
 {
     if (std::ranges::any_of(picture.members, &MemberView::takesWrites))
         return {}; // its alert comes first
-    if (!picture.expectsOutage() && !picture.news.advice.isEmpty() && picture.lockWait.isEmpty())
+    if (!picture.expectsOutage() && !picture.news.event.isEmpty() && picture.lockWait.isEmpty())
         return picture.news.event;
     const auto hasNoRoute = [](const BalancerView &view) { return view.primary.known && view.primary.up().isEmpty(); };
     if (!picture.lockWait.isEmpty() && !picture.operation)
@@ -224,7 +228,7 @@ QString healthText(const ClusterPicture &picture)
     if (picture.undeployed)
         return Words::tr("not deployed yet");
     if (picture.leader.isEmpty())
-        return Words::tr("no leader");
+        return picture.isLeaderUnknown ? Words::tr("leader unknown") : Words::tr("no leader");
     const MemberView *leading = picture.member(picture.leader);
     if (leading != nullptr && !leading->inProject)
         return Words::tr("the leader is not in the project");
@@ -274,6 +278,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     const ClusterStatus &status = monitor.status();
     ClusterPicture picture;
     picture.leader = status.leader;
+    picture.isLeaderUnknown = status.isLeaderUnknown();
     picture.paused = status.paused;
     picture.waiting = isTooEarly(monitor);
     picture.nobodyReached = !picture.waiting && monitor.answering() == 0;
@@ -301,7 +306,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     const bool isJudged = leader != nullptr && leader->inProject && !picture.expectsOutage(leader->name);
     if (isJudged && (leader->patroniSilent || monitor.host(leader->name).isLost())) {
         picture.lockWait = silentLockHolder(leader->name, status.patroni.ttl, status.paused).what + QLatin1Char('.');
-    } else if (isJudged && leader->reached) {
+    } else if (isJudged && leader->reached && monitor.hasHeardAll()) {
         const HostLoss loss = ifHostDies(monitor.project(), status, status.leader);
         picture.whatIf = loss.sentence;
         picture.whatIfIsBad = !loss.serviceGoesOn;
@@ -322,7 +327,7 @@ void doubtDeployment(ClusterPicture &picture)
             continue;
         finding.state = State::Unknown;
         finding.alert.kind = AlertKind::NotDeployed;
-        finding.alert.cause = finding.text;
+        finding.alert.cause = finding.alert.what;
         finding.text = Words::tr("This computer has no record of a deployment of this cluster.");
     }
 }
@@ -373,10 +378,10 @@ Age ageOf(const MonitoredHost &host, qint64 now)
     if (host.isLost() || silence > 6 * expectedInterval)
         return {Words::tr("last seen %1").arg(clockText(host.answered, QDateTime::fromMSecsSinceEpoch(now))),
                 State::Unknown};
-    // While nobody leads, a member is mostly asked who does.
+    // Between its complete polls, a member is only asked for the leader.
     const qint64 rest = std::max<qint64>(0, now - host.told.toMSecsSinceEpoch());
     const bool isLate = silence > 2 * expectedInterval;
-    const bool isPartial = rest - silence > 2 * expectedInterval;
+    const bool isPartial = rest - silence > 6 * expectedInterval;
     return {isPartial ? Words::tr("up to %1 s old").arg(rest / 1000) : Words::tr("%1 s old").arg(silence / 1000),
             isLate ? State::Warning : State::Ok, isLate || isPartial};
 }

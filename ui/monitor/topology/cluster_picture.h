@@ -44,6 +44,7 @@ struct MemberView {
     bool reached = false; ///< by this computer
     bool inProject = true;
     bool patroniSilent = false; ///< its host answers and Patroni lists it, but its own Patroni does not answer
+    bool isRoleUnknown = false; ///< it is not the leader, and its server has not confirmed that it is a replica
     bool runs = false;
     QString stateText; ///< "streaming", "start failed", "not reached"
     int timeline = 0;
@@ -156,7 +157,8 @@ struct MonitorFinding {
     State state = State::Warning;
     QString text;
     bool resumable = false; ///< caused by the pause: resuming is the way out
-    Alert alert{};          ///< what it comes from
+    Alert alert{};          ///< what it comes from, with the cause of its group
+    std::vector<Alert> consequences{};
 };
 
 /// The cluster as it is shown: the design, filled with what was seen, at one moment.
@@ -167,6 +169,7 @@ struct ClusterPicture {
     RepositoryView repository;
     std::optional<OtherSiteView> otherSite;
     QString leader;
+    bool isLeaderUnknown = false;
     bool paused = false;
     bool nobodyReached = false;           ///< each host failed
     bool waiting = false;                 ///< no host has answered or failed yet

@@ -1,5 +1,6 @@
 #include "ui/monitor/topology/picture_services.h"
 
+#include "core/cluster/alerts/alert_rules.h"
 #include "core/project/repositories.h"
 #include "ui/widgets/text.h"
 
@@ -93,7 +94,11 @@ BalancerView balancerOf(const ClusterMonitor &monitor, const Host &host, const C
     if (status.runs && status.hasStatistics) {
         view.primary = portOf(status.primary, true);
         view.replica = portOf(status.replicas, true);
-        view.replicasServing = static_cast<int>(view.replica.up().size());
+        // After a failover, HAProxy needs several checks to take the new leader out.
+        view.replicasServing = static_cast<int>(std::ranges::count_if(view.replica.up(), [&](const QString &name) {
+            const MemberView *member = picture.member(name);
+            return member != nullptr && !member->leads && (member->listed || picture.isLeaderUnknown);
+        }));
     }
     return view;
 }
@@ -167,6 +172,14 @@ EtcdView etcdOf(const ClusterMonitor &monitor, qint64 now)
         view.verdict = Words::tr("has quorum; other members are unreachable from this computer");
         return view;
     }
+    const bool isWaiting = std::ranges::any_of(etcd.voters, [&](const EtcdVoterStatus &voter) {
+        return !voter.reached && !witnessesOf(monitor.facts(), voter.host).confirmLoss();
+    });
+    if (isWaiting && (healthy > 0 || !etcd.isQuorumKnown()) && etcd.alarms.isEmpty()) {
+        view.verdict =
+            healthy > 0 ? Words::tr("has quorum; not every member was checked") : Words::tr("status unknown");
+        return view;
+    }
     const int spare = healthy - needed;
     view.state = spare < 0 ? State::Problem : healthy < all ? State::Warning : State::Ok;
     view.verdict = spare < 0    ? Words::tr("Patroni cannot elect a leader")
@@ -176,7 +189,7 @@ EtcdView etcdOf(const ClusterMonitor &monitor, qint64 now)
         view.meaning = monitor.status().store.failsafe || monitor.status().failsafeMode
                            ? Words::tr("In failsafe mode, the leader keeps its role while it can reach every member. "
                                        "Failover is not possible. Start etcd on the hosts where it is down.")
-                           : Words::tr("The leader becomes read-only when ttl (%1 s) expires. Start etcd on the hosts "
+                           : Words::tr("The leader becomes read-only within %1 s. Start etcd on the hosts "
                                        "where it is down; no other action is needed.")
                                  .arg(monitor.status().patroni.ttl);
     if (!etcd.alarms.isEmpty())

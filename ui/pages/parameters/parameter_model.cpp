@@ -58,9 +58,10 @@ QVariant ParameterModel::valueData(const Row &row, int role) const
 {
     const auto finding = std::ranges::find(findings_, prefix + row.name, &Finding::field);
     const bool isWrong = finding != findings_.end();
-    const QString automatic = !row.computed.isEmpty()                                        ? row.computed
-                              : row.isSet && !asked_.contains(row.name) && row.own.isEmpty() ? tr("computed on deploy")
-                                                                                             : tr("default");
+    const QString automatic = !row.computed.isEmpty() ? row.computed
+                              : row.isSet && !asked_.contains(row.name) && row.own.isEmpty()
+                                  ? (workspace_.hasServed() ? tr("automatic") : tr("computed on deploy"))
+                                  : tr("default");
     const QString shown = row.own.isEmpty() ? automatic : row.own;
     switch (role) {
     case Qt::DisplayRole: return shown;

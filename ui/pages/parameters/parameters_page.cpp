@@ -159,7 +159,8 @@ void ParametersPage::showSource()
 {
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
     if (!size) {
-        source_->setText(tr("no hosts checked yet; values are computed on deploy"));
+        source_->setText(workspace_.hasServed() ? tr("automatic values follow the size of the hosts")
+                                                : tr("no hosts checked yet; values are computed on deploy"));
         return;
     }
     const int checked = static_cast<int>(size->checked.size());

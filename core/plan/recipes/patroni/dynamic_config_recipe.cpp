@@ -286,6 +286,13 @@ void planDynamicConfig(const PlanContext &context, PlanBuilder &plan)
 {
     if (context.leader == nullptr)
         return;
+    if (const HostFacts &leader = context.factsOf(*context.leader);
+        context.initialized && saysLeader(leader) && !leader.patroniConfig) {
+        plan.postpone(refusal(
+            "host-unreadable", PlanText::tr("could not read Patroni's dynamic configuration on %1").arg(leader.host),
+            advise(PlanText::tr("check etcd and Patroni with %1, then try again"), {taskCommand(TaskId::Status)})));
+        return;
+    }
     YamlNode::Map wanted = wantedConfig(context);
     if (settingsComeFirst(context)) {
         planSettings(context, partOf(wanted, true), plan);

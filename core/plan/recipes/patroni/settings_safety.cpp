@@ -192,7 +192,7 @@ void planSettingsRepair(const PlanContext &context, PlanBuilder &plan)
             continue;
         const bool hasLeader = !nobodyLeads(context) && !needsSettingsRepair(context, *context.leader);
         QJsonObject request = settingsPatch(context, facts);
-        if (saysRunning(facts) && !changesServer(request, presentConfig(context)))
+        if (saysRunning(facts) && !(presentConfig(context) && changesServer(request, presentConfig(context))))
             continue;
         request.insert(u"may_stop", !hasLeader);
         StepBuilder step(stepId(*member, "repair-settings"), facts,

@@ -4,6 +4,7 @@
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/recipes.h"
 
+#include "core/base/task_table.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
@@ -49,22 +50,6 @@ bool anotherSees(const PlanContext &context, const Host &leader, const Repositor
     });
 }
 
-/// What one member sees in a bucket is there for all.
-bool repositoryHas(const PlanContext &context, const Host &leader, const Repository &repository, const Sees &sees)
-{
-    const HostFacts &facts = context.factsOf(leader);
-    const bool isShared = repository.type != RepositoryType::Posix;
-    // The leader archives only to the repositories in its own configuration.
-    const bool leaderLacksIt =
-        repository.number == 2
-        && !configuredRepository(facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster, 2)
-                .isPlaceOf(repository);
-    // What an earlier take-over has backed up is cut off from what the old server has written since.
-    return isArchivedTo(context) && oldPrimary(context) == nullptr && !leaderLacksIt
-           && (sees(stanzaOf(context.project, facts, repository.number))
-               || (isShared && context.initialized && anotherSees(context, leader, repository, sees)));
-}
-
 QByteArray configText(const PlanContext &context, const Host &host)
 {
     const Project &project = context.project;
@@ -94,6 +79,34 @@ QByteArray configText(const PlanContext &context, const Host &host)
     for (auto section = options.cbegin(); section != options.cend(); ++section)
         own += QStringLiteral("\n[%1]\n%2").arg(section.key(), section.value());
     return renderTemplate(QStringLiteral("pgbackrest.conf"), values) + own.toUtf8();
+}
+
+/// No member got an answer, and the deployment does not change how they ask. The repository's content is then unknown.
+bool isUnread(const PlanContext &context, const Host &leader, const Repository &repository)
+{
+    const auto hasFailed = [&](const Host *member) {
+        const HostFacts &facts = context.factsOf(*member);
+        return !facts.backupInfoOf(repository.number) && !facts.backupFaultOf(repository.number).isEmpty();
+    };
+    const FileFact &config = context.factsOf(leader).file(QLatin1String(ClusterPaths::pgbackrestConfig));
+    return context.initialized && std::ranges::all_of(context.project.withRole(Role::Postgres), hasFailed)
+           && config.content && config.content->reveal() == configText(context, leader);
+}
+
+/// What one member sees in a bucket is there for all. Nothing is created in a repository that is unread.
+bool repositoryHas(const PlanContext &context, const Host &leader, const Repository &repository, const Sees &sees)
+{
+    const HostFacts &facts = context.factsOf(leader);
+    const bool isShared = repository.type != RepositoryType::Posix;
+    // The leader archives only to the repositories in its own configuration.
+    const bool leaderLacksIt =
+        repository.number == 2
+        && !configuredRepository(facts.file(QLatin1String(ClusterPaths::pgbackrestConfig)), context.project.cluster, 2)
+                .isPlaceOf(repository);
+    // What an earlier take-over has backed up is cut off from what the old server has written since.
+    return isArchivedTo(context) && oldPrimary(context) == nullptr && !leaderLacksIt
+           && (isUnread(context, leader, repository) || sees(stanzaOf(context.project, facts, repository.number))
+               || (isShared && context.initialized && anotherSees(context, leader, repository, sees)));
 }
 
 /// With a stanza, omits the entries from before it was created.
@@ -153,8 +166,15 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
     repository.needs(stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
-    for (const Repository &each : repositories)
+    for (const Repository &each : repositories) {
         refuseUnsharedDirectory(context, leader, each, step);
+        if (isUnread(context, leader, each))
+            plan.postpone(refusal("host-unreadable",
+                                  PlanText::tr("could not read the backups in %1: %2")
+                                      .arg(locationText(each), facts.backupFaultOf(each.number)),
+                                  advise(PlanText::tr("test the connection to the repository with %1, then try again"),
+                                         {taskCommand(TaskId::Check)})));
+    }
     // create_stanza.sh can complete an interrupted stanza only in repository 1, which is this one's number in the trial.
     if (repositories.size() > 1 && !repositoryHas(context, leader, repositories.back(), isUsable))
         repository.add(

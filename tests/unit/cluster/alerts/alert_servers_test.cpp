@@ -204,7 +204,7 @@ TEST(AlertServers, AServiceThatHangsIsNotToldToBeStarted)
     const auto hangs = cluster.alert(AlertKind::MemberMissing);
     ASSERT_TRUE(hangs);
     EXPECT_EQ(hangs->what.toStdString(), "Patroni on pg2 is running but not responding.");
-    EXPECT_TRUE(hangs->next.startsWith("Restart Patroni: howdahctl stop"));
+    EXPECT_TRUE(hangs->next.contains("howdahctl stop"));
 }
 
 TEST(AlertServers, ABalancerThatReachesPatroniAndNotPostgresIsTold)

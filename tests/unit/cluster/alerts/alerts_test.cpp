@@ -140,8 +140,8 @@ TEST(Alerts, ALostQuorumNamesItsVotersAndWhatItMeans)
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Problem);
     EXPECT_TRUE(alert->what.contains("1 of 3 members running, 2 required")) << alert->what.toStdString();
-    EXPECT_TRUE(alert->cause.contains("read-only when ttl")) << alert->cause.toStdString();
-    EXPECT_TRUE(alert->next.contains("Start etcd on pg2, pg3;")) << "pg1 runs: " << alert->next.toStdString();
+    EXPECT_TRUE(alert->cause.contains("read-only within")) << alert->cause.toStdString();
+    EXPECT_TRUE(alert->next.contains("Start etcd on pg2, pg3,")) << "pg1 runs: " << alert->next.toStdString();
     EXPECT_FALSE(cluster.alert(Kind::QuorumWeak));
 }
 
@@ -162,7 +162,7 @@ TEST(Alerts, AVoteLessIsAWarning)
     const auto alert = cluster.alert(Kind::QuorumWeak);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->level, Level::Warning);
-    EXPECT_TRUE(alert->what.contains("One more failure loses quorum"));
+    EXPECT_TRUE(alert->what.contains("one more failure loses quorum"));
 }
 
 /// As etcd tells it: whoever is asked knows the alarms of all.

@@ -30,7 +30,7 @@ TEST(WatchdogAlerts, ItIsTheCauseIfNoMemberCanBecomeTheLeader)
     const auto alert = cluster.alert(AlertKind::NoLeader);
     ASSERT_TRUE(alert);
     EXPECT_TRUE(alert->cause.contains("watchdog")) << alert->cause.toStdString();
-    EXPECT_TRUE(alert->next.contains("patroni.watchdog")) << alert->next.toStdString();
+    EXPECT_TRUE(alert->next.contains("prepare the watchdog")) << alert->next.toStdString();
 }
 
 } // namespace

@@ -170,6 +170,7 @@ TEST(ServerDrift, NamesTheMemberAndWhereTheValueComesFrom)
     EXPECT_FALSE(drift[2].adopt);
     EXPECT_FALSE(drift[2].isResetByDeploy);
     EXPECT_FALSE(drift[3].adopt);
+    EXPECT_TRUE(drift[3].cause.contains("Patroni or PostgreSQL")) << "it is unknown which of them";
     drift[0].adopt(project);
     EXPECT_EQ(project.postgres.parameters.value("work_mem"), "1GB");
 }

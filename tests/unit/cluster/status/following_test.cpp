@@ -89,7 +89,7 @@ TEST_F(Ahead, AReplicaThatNobodyServesIsNamedBeforeItIsFarBehind)
     const std::optional<Alert> alert = cluster_.alert(AlertKind::Lag);
     ASSERT_TRUE(alert);
     EXPECT_EQ(alert->host, "pg3");
-    EXPECT_TRUE(alert->next.contains("should reconnect"));
+    EXPECT_TRUE(alert->next.contains("Check the network"));
     EXPECT_TRUE(cluster_.status().members[2].cutOff);
     EXPECT_FALSE(cluster_.status().isHealthy());
     cluster_.facts["pg2"].live.reset();

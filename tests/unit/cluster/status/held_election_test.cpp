@@ -47,7 +47,7 @@ TEST_F(Held, TheWayOutIsAFailoverToTheNewestTimeline)
     EXPECT_EQ(alert.level, AlertLevel::Problem);
     EXPECT_TRUE(alert.cause.contains("pg1 is on the older timeline 6")) << alert.cause.toStdString();
     EXPECT_TRUE(alert.next.contains("howdahctl failover PROJECT pg3")) << alert.next.toStdString();
-    EXPECT_TRUE(alert.next.contains("bring pg2 back online")) << alert.next.toStdString();
+    EXPECT_TRUE(alert.next.contains("Bring pg2 back online")) << alert.next.toStdString();
     for (const Alert &other : cluster_.alerts()) {
         for (const char *advice : {"howdahctl reinit", "Reinitialize"})
             EXPECT_FALSE(other.next.contains(advice)) << other.next.toStdString();
@@ -66,13 +66,13 @@ TEST_F(Held, APauseDoesNotChangeIt)
 TEST_F(Held, AnElectionThatOneCanWinIsWaitedFor)
 {
     at("pg1", 6, 0x11041118);
-    EXPECT_TRUE(noLeader().next.contains("Wait")) << noLeader().next.toStdString();
+    EXPECT_TRUE(noLeader().patience.seconds > 0) << noLeader().next.toStdString();
     at("pg1", 6, 0x1F000000);
     cluster_.setList([](QJsonObject &member) {
         if (member["name"] == "pg1")
             member["tags"] = QJsonObject{{"nofailover", true}};
     });
-    EXPECT_TRUE(noLeader().next.contains("Wait")) << "Patroni asks nobody who is tagged nofailover";
+    EXPECT_TRUE(noLeader().patience.seconds > 0) << "Patroni asks nobody who is tagged nofailover";
 }
 
 TEST_F(Held, WithoutEtcdsQuorumThatComesFirst)
@@ -97,7 +97,7 @@ TEST_F(Held, WhoHasTheNewestTimelineIsToComeBack)
     EXPECT_TRUE(alert.next.startsWith("Bring pg2, pg3 back online")) << alert.next.toStdString();
     EXPECT_TRUE(alert.next.endsWith("howdahctl failover PROJECT pg1.")) << alert.next.toStdString();
     cluster_.facts["pg1"].patroniHistory->removeLast();
-    EXPECT_TRUE(noLeader().next.contains("Wait")) << noLeader().next.toStdString();
+    EXPECT_TRUE(noLeader().patience.seconds > 0) << noLeader().next.toStdString();
 }
 
 } // namespace howdah::test::held_election_test

@@ -82,23 +82,23 @@ TEST(ClusterWatch, ALostHostKeepsNobodyWaiting)
     EXPECT_TRUE(samples.waitFor("pg1", 3));
 }
 
-TEST(ClusterWatch, RunsARequestedCommandOnceOnEachMember)
+TEST(ClusterWatch, RunsARequestedCommandOnceOnEachHost)
 {
-    Project project = twoHosts();
-    project.hosts.back().roles = {Role::Etcd};
     const std::vector hosts{std::make_shared<FakeHost>("pg1"), std::make_shared<FakeHost>("pg2")};
-    for (const std::shared_ptr<FakeHost> &host : hosts)
+    for (const std::shared_ptr<FakeHost> &host : hosts) {
         host->expect({.matches = [](const Command &command) { return command.display() != "uptime"; },
                       .out = "\nhowdah-facts 1 t\n\n== t host\nclock=1\n\n== t end\n",
                       .repeats = true});
-    hosts.front()->expect({.display = "uptime", .out = "up"});
+        host->expect({.display = "uptime", .out = "up"});
+    }
     Samples samples;
     Samples outputs;
-    ClusterWatch watch(project, fakeTransportFactory(hosts), {.interval = 1ms}, samples.sink());
-    watch.runOnMembers(Command::program({"uptime"}), [sink = outputs.sink()](const CommandOutput &output) {
-        sink({QString::fromUtf8(output.out), 0, HostFacts()});
-    });
-    EXPECT_TRUE(outputs.waitFor("up", 1));
+    ClusterWatch watch(twoHosts(), fakeTransportFactory(hosts), {.interval = 1ms}, samples.sink());
+    watch.runOnHosts("uptime", {[](const QString &) { return Command::program({"uptime"}); },
+                                [sink = outputs.sink()](const QString &host, const CommandOutput &output) {
+                                    sink({host + output.out, 0, HostFacts()});
+                                }});
+    EXPECT_TRUE(outputs.waitFor("pg1up", 1) && outputs.waitFor("pg2up", 1));
     EXPECT_TRUE(samples.waitFor("pg1", 10));
     EXPECT_TRUE(samples.waitFor("pg2", 10));
 }

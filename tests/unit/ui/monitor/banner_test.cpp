@@ -39,20 +39,17 @@ protected:
 TEST_F(Banner, AFailoverIsTheHeadlineUntilTheOldLeaderIsBack)
 {
     show();
-    const auto *news = page_.findChild<QLabel *>("leader-news");
-    EXPECT_FALSE(news->isVisible());
     std::vector<HostSample> samples = failover();
     workspace_->monitor.replay(sample_.project, samples);
     const ui::LeaderChange change = workspace_->monitor.leaderChange().value_or(ui::LeaderChange());
     EXPECT_TRUE(change.isFailure && change.from == "pg1" && change.to == "pg2");
     EXPECT_EQ(change.lastSeen.secsTo(change.firstSeen), 30);
     EXPECT_EQ(picture().headline, picture().news.event);
-    EXPECT_FALSE(picture().news.advice.isEmpty() || news->isVisible());
+    EXPECT_FALSE(picture().news.advice.isEmpty());
 
     samples.push_back(sample_.samples().front());
     workspace_->monitor.replay(sample_.project, samples);
     EXPECT_EQ(picture().headline, "");
-    EXPECT_TRUE(news->isVisible());
 }
 
 TEST_F(Banner, ASecondPrimaryIsAProblemWithAStopButtonInsteadOfResume)

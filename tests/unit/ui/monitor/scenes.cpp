@@ -268,10 +268,7 @@ std::vector<Scene> monitorScenes()
                   sample.loseVote("pg3");
               }),
         scene("monitor-events", monitoredProject, replicaIsBehind,
-              [](ui::MonitorPage &page) {
-                  page.showView(ui::MonitorPage::Watch);
-                  page.findChild<ui::WatchPanel *>()->showView(ui::WatchPanel::Events);
-              }),
+              [](ui::MonitorPage &page) { page.showTab(ui::MonitorTabs::Events); }),
         scene("monitor-alerts-narrow", monitoredProject, hasNoLeader,
               [](ui::MonitorPage &page) {
                   page.resize(968, 560);

@@ -40,8 +40,8 @@ TEST_F(Monitor, EveryTabIsVisibleAndKeepsTheHealthBanner)
         EXPECT_EQ(page_.findChild<ui::TopologyView *>()->isVisible(), tab == MonitorTabs::Overview);
         EXPECT_EQ(bar->mapTo(&page_, QPoint()), place);
     }
-    EXPECT_EQ(titles.join(' '), "Overview Charts Activity Logs");
-    EXPECT_EQ(topics.join(' '), "monitor.md monitor.md#charts monitor.md#activity monitor.md#logs");
+    EXPECT_EQ(titles.join(' '), "Overview Events Charts Activity Logs");
+    EXPECT_EQ(topics.join(' '), "monitor.md monitor.md#events monitor.md#charts monitor.md#activity monitor.md#logs");
 }
 
 TEST_F(Monitor, ControlPageDownAndUpCycleThroughTheTabs)
@@ -72,8 +72,8 @@ TEST_F(Monitor, MenuCommandsSwitchToTheTabOfTheSelectedMember)
     const auto *activity = page_.findChild<ui::ActivityTab *>();
     ASSERT_TRUE(activity != nullptr && activity->isVisible());
     EXPECT_FALSE(logs->isVisible());
-    EXPECT_EQ(activity->findChild<QComboBox *>()->currentText(), "pg3");
-    activity->findChild<QComboBox *>()->setCurrentText("pg2");
+    EXPECT_EQ(activity->findChild<QComboBox *>()->currentData(), "pg3");
+    activity->findChild<QComboBox *>()->setCurrentIndex(2);
     EXPECT_EQ(page_.selected(), "pg2");
 
     page_.actions().charts->trigger();
@@ -106,7 +106,7 @@ TEST_F(Monitor, AnEditedProjectRecreatesTheTabsAndAnotherProjectClosesThem)
     ASSERT_TRUE(waitUntil([&] { return first == nullptr; }));
     const auto *second = page_.findChild<ui::ActivityTab *>();
     ASSERT_TRUE(second != nullptr && second->isVisible());
-    EXPECT_EQ(second->findChild<QComboBox *>()->count(), 2);
+    EXPECT_EQ(second->findChild<QComboBox *>()->count(), 3);
     workspace_->monitor.clear();
     EXPECT_EQ(page_.findChild<MonitorTabs *>()->current(), MonitorTabs::Overview);
 }
@@ -188,7 +188,7 @@ TEST_F(PollingTabs, ActivityDoesNotWaitForTheMemberThatWasShownBefore)
     pg2_->expect({.contains = "pg_stat_activity", .out = activeSession, .repeats = true});
     page_.showTab(MonitorTabs::Activity);
     ASSERT_TRUE(waitUntil([&] { return !pg1_->ran().empty(); }));
-    page_.findChild<ui::ActivityTab *>()->findChild<QComboBox *>()->setCurrentText("pg2");
+    page_.findChild<ui::ActivityTab *>()->findChild<QComboBox *>()->setCurrentIndex(2);
     EXPECT_TRUE(waitUntil([&] { return sessions() == 1; }));
     EXPECT_EQ(open_.load(), 1);
 }

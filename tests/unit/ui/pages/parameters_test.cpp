@@ -1,4 +1,5 @@
 #include "tests/support/ui/samples.h"
+#include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/pages/parameters/parameter_model.h"
 #include "ui/pages/parameters/parameters_page.h"
 #include "ui/widgets/data_role.h"
@@ -38,6 +39,8 @@ TEST(ParameterModel, ValuesThatHangOnTheHostsAreUnknownBeforeACheck)
     const QModelIndex level = model.index(rowOf(model, "wal_level"), ParameterModel::Value);
     EXPECT_EQ(buffers.data().toString(), "computed on deploy");
     EXPECT_EQ(level.data().toString(), "replica");
+    workspace->monitor.replay(sampleProject(), LiveSample(sampleProject()).samples());
+    EXPECT_EQ(buffers.data().toString(), "automatic");
     answerAll(*workspace);
     EXPECT_EQ(model.index(rowOf(model, "shared_buffers"), ParameterModel::Value).data().toString(), "4096MB");
 }

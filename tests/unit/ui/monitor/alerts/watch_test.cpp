@@ -1,7 +1,6 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "ui/monitor/alerts/alert_model.h"
-#include "ui/monitor/alerts/event_model.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
 #include "ui/monitor/monitor_actions.h"
@@ -98,9 +97,6 @@ TEST_F(Watching, ASilentHostIsNotMistakenForAMissingLeader)
 TEST_F(Watching, TheEventsOfTheLeaderComeFromPatronisHistory)
 {
     show();
-    auto *panel = page_.findChild<WatchPanel *>();
-    panel->showView(WatchPanel::Events);
-    EXPECT_GT(panel->findChild<ui::EventModel *>()->rowCount(), 0);
     const std::vector<ClusterEvent> events =
         workspace_->monitor.events(QDateTime::currentDateTimeUtc().addDays(-3), QDateTime::currentDateTimeUtc());
     EXPECT_TRUE(std::any_of(events.begin(), events.end(), [](const ClusterEvent &event) {
@@ -110,17 +106,17 @@ TEST_F(Watching, TheEventsOfTheLeaderComeFromPatronisHistory)
                             [](const ClusterEvent &event) { return event.lane == EventLane::Backups; }));
 }
 
-TEST_F(Watching, F8HidesTheEventsAndShowsThemAgain)
+TEST_F(Watching, F8HidesTheAlertsAndShowsThemAgain)
 {
     show();
     auto *panel = page_.findChild<WatchPanel *>();
     EXPECT_TRUE(panel->isVisible());
-    page_.toggleEvents();
+    page_.toggleAlerts();
     EXPECT_FALSE(panel->isVisible());
     page_.resize(968, 560);
     QTest::qWait(10);
     EXPECT_FALSE(panel->isVisible());
-    page_.toggleEvents();
+    page_.toggleAlerts();
     EXPECT_TRUE(panel->isVisible());
 }
 
@@ -154,20 +150,6 @@ TEST(AlertModel, RowsFollowTheFindings)
     EXPECT_TRUE(model.asText().contains("a long query"));
     model.setFindings({}, 0);
     EXPECT_EQ(model.rowCount(), 0);
-}
-
-TEST(EventModel, NewestFirst)
-{
-    ui::EventModel model;
-    const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
-    ClusterEvent first;
-    first.from = QDateTime::currentDateTimeUtc().addSecs(-60);
-    first.text = "first";
-    ClusterEvent second = first;
-    second.from = first.from.addSecs(30);
-    second.text = "second";
-    model.setEvents({first, second});
-    EXPECT_EQ(model.index(0, ui::EventModel::What).data().toString(), "second");
 }
 
 TEST(SshTerminal, TheCommandIsThatOfTheProject)

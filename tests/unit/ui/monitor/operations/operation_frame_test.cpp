@@ -62,7 +62,7 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
     EXPECT_EQ(red.join(' ').toStdString(), "drill failover failover-twelve recovery reinitialize-over restore "
                                            "site-promote site-withdraw upgrade-rollback");
     startedByEnter.sort();
-    EXPECT_EQ(startedByEnter.join(' ').toStdString(), "backup restore-test");
+    EXPECT_EQ(startedByEnter.join(' ').toStdString(), "backup restore-point restore-test");
 }
 
 } // namespace

@@ -53,6 +53,8 @@ protected:
 TEST_F(Overview, FiveMembersAndTwoLoadBalancersFitWithAndWithoutAlerts)
 {
     sample_ = LiveSample(fiveMembers());
+    for (const Host &host : sample_.project.hosts)
+        sample_.host(host.name).patroniHistory.reset();
     show();
     settle();
     const auto *alerts = page_.findChild<ui::WatchPanel *>();
@@ -73,18 +75,6 @@ TEST_F(Overview, FiveMembersAndTwoLoadBalancersFitWithAndWithoutAlerts)
     settle();
     EXPECT_EQ(misplacedCards(), "");
     EXPECT_EQ(card("pg5")->errorLines().join(' '), "timed out");
-}
-
-TEST_F(Overview, EventsExpandTheCollapsedPanel)
-{
-    show();
-    auto *panel = page_.findChild<ui::WatchPanel *>();
-    button(panel, "Events")->click();
-    settle();
-    EXPECT_GT(panel->height(), 150);
-    button(panel, "Alerts")->click();
-    settle();
-    EXPECT_LT(panel->height(), 50);
 }
 
 TEST_F(Overview, AnErrorOnACardKeepsItsBeginningAndItsCause)

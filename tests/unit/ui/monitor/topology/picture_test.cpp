@@ -228,7 +228,7 @@ TEST_F(Picture, AMemberThatIsNotListedStays)
     EXPECT_TRUE(lost->age.text.startsWith("last seen"));
     EXPECT_TRUE(lost->position.has_value());
     EXPECT_EQ(picture.findings.front().state, State::Problem);
-    EXPECT_TRUE(picture.findings.front().text.contains("clients have been unable to write since"));
+    EXPECT_TRUE(picture.findings.front().consequences.at(0).what.contains("clients have been unable to write since"));
 }
 
 TEST_F(Picture, LagOverTheLimitIsAWarningWithItsNumber)
@@ -321,7 +321,7 @@ TEST_F(Picture, ALostQuorumSaysWhatItMeans)
     const ClusterPicture picture = of(sample_);
     EXPECT_EQ(picture.etcd.state, State::Problem);
     EXPECT_EQ(picture.etcd.verdict, "Patroni cannot elect a leader");
-    EXPECT_TRUE(picture.etcd.meaning.contains("read-only when ttl"));
+    EXPECT_TRUE(picture.etcd.meaning.contains("read-only within"));
     EXPECT_EQ(picture.etcd.voters[1].text, "no response");
     EXPECT_TRUE(std::any_of(picture.findings.begin(), picture.findings.end(), [](const ui::MonitorFinding &finding) {
         return finding.alert.kind == AlertKind::QuorumLost;

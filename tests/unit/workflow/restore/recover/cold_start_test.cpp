@@ -219,7 +219,7 @@ TEST(ColdStart, WhereNobodyWillEverTakeOverTheFailoverIsNamed)
     EXPECT_THAT(picture.summary.toStdString(), HasSubstr("pg1 is on the older timeline 3"));
     ASSERT_TRUE(picture.forecast.refused);
     EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("howdahctl failover PROJECT pg3"));
-    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("bring pg2 back online"));
+    EXPECT_THAT(picture.forecast.refused->hint.toStdString(), HasSubstr("Bring pg2 back online"));
 }
 
 TEST(ColdStart, WhoWasNotOnTheLastTimelineDoesNotTakeOverByItself)
