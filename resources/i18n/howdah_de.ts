@@ -2853,10 +2853,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>kein Mitglied meldet ein laufendes PostgreSQL</translation>
     </message>
     <message>
-        <source>%1 has diverged, and Patroni has not rewound it.</source>
-        <translation>%1 ist divergiert, und Patroni hat es nicht zurückgespult.</translation>
-    </message>
-    <message>
         <source>%1 is not streaming (state: in archive recovery).</source>
         <translation>%1 streamt nicht (Zustand: in archive recovery).</translation>
     </message>
@@ -3631,6 +3627,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Bring %1 back online in case it has newer commits, or fail over to %2; reinitialize no member before that.</source>
         <translation>Nehmen Sie %1 wieder in Betrieb, falls es neuere Commits hat, oder führen Sie ein Failover auf %2 aus; initialisieren Sie vorher kein Mitglied neu.</translation>
+    </message>
+    <message>
+        <source>%1 cannot start, because its data has diverged or its rewind has failed.</source>
+        <translation>%1 kann nicht starten, weil seine Daten abweichen oder das Zurückspulen fehlgeschlagen ist.</translation>
     </message>
 </context>
 <context>
@@ -14443,6 +14443,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>test the connection to the repository with %1, then try again</source>
         <translation>testen Sie die Verbindung zum Repository mit %1, und versuchen Sie es dann erneut</translation>
+    </message>
+    <message>
+        <source>%1 is the leader, and with the tag nofailover Patroni would drop its replication slots</source>
+        <translation>%1 ist der Leader, und mit dem Tag nofailover würde Patroni seine Replikationsslots löschen</translation>
+    </message>
+    <message>
+        <source>move the leader to another member with %1, then deploy again</source>
+        <translation>verlegen Sie den Leader mit %1 auf ein anderes Mitglied und stellen Sie dann erneut bereit</translation>
     </message>
 </context>
 <context>

@@ -106,12 +106,15 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
                 .arg(member.name, shellQuoted(directory)));
     // Patroni tries pg_rewind once. One that fails halfway, for example on a full disk, leaves data that never starts.
     static const QRegularExpression diverged(QStringLiteral(
-        "requested timeline \\d+ (does not contain minimum recovery point|is not a child of this server's history)"));
+        "requested timeline \\d+ (does not contain minimum recovery point|is not a child of this server's history)"
+        "|could not locate a valid checkpoint record"));
     if (words.contains(diverged) && !input.status.leader.isEmpty() && input.status.leader != member.name)
-        return alertOn(member.name, AlertKind::Timeline, AlertLevel::Problem,
-                       AlertText::tr("%1 has diverged, and Patroni has not rewound it.").arg(member.name), words,
-                       withCommand(AlertText::tr("Reinitialize the member now."),
-                                   taskCommand(TaskId::Reinit, "PROJECT %1", member.name)));
+        return alertOn(
+            member.name, AlertKind::Timeline, AlertLevel::Problem,
+            AlertText::tr("%1 cannot start, because its data has diverged or its rewind has failed.").arg(member.name),
+            words,
+            withCommand(AlertText::tr("Reinitialize the member now."),
+                        taskCommand(TaskId::Reinit, "PROJECT %1", member.name)));
     // Patroni's state cycles through "starting", "start failed" and "stopped", so the alert does not mention it.
     return problem(
         AlertText::tr("PostgreSQL has failed on %1.").arg(member.name),

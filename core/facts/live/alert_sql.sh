@@ -51,6 +51,7 @@ SELECT jsonb_build_object(
 # What is in force in the server, and which file has the last word at its next start. What this very session, its role or its database set
 # for themselves covers the server's own value: that is read from the file then. The address rules are those of the file, read anew.
 # A parameter that waits for a restart is no fault. One that was removed from the file, as a restarted Patroni does with recovery_target, has no name.
+# Nor is a value that is in effect: the view checks names such as default_tablespace against this database, but a start does not.
 # pg_file_settings is read first: that sets pending_restart in this session, also for an ALTER SYSTEM that has not been reloaded.
 settings_sql="
 WITH line AS MATERIALIZED (SELECT *, lower(name) AS known FROM pg_file_settings),
@@ -67,5 +68,6 @@ SELECT jsonb_build_object(
         SELECT sourcefile, sourceline, concat_ws(': ', line.name, error) FROM line
             WHERE error IS NOT NULL AND NOT EXISTS (SELECT FROM seen WHERE pending_restart
                 AND (seen.known = line.known OR line.name IS NULL AND split_part(error, chr(34), 2) = seen.name))
+                AND NOT EXISTS (SELECT FROM seen WHERE seen.known = line.known AND seen.setting = line.setting AND source = 'configuration file')
         UNION ALL SELECT current_setting('hba_file'), line_number, error FROM pg_hba_file_rules WHERE error IS NOT NULL)
         AS fault(file, line, error)))"

@@ -38,13 +38,19 @@ def diagnoses(history, fault):
     return [next(iter(status["first"]), None) for status in within if status.get("first") is not None]
 
 
+def is_right(first, component, hosts):
+    """A fault of several hosts can affect each in another way, so the first problem need not name them all."""
+    named = set(first["hosts"])
+    return first["component"] == component and named <= hosts and bool(named) == bool(hosts)
+
+
 def verdicts(history):
     """Pairs of a fault and "right", "unknown", "wrong" or "unnoticed", by the last status within it."""
     for fault in single_faults(history):
         for first in diagnoses(history, fault)[-1:]:
             if first is None:
                 yield fault, "unnoticed"
-            elif (first["component"], set(first["hosts"])) == expected(fault):
+            elif is_right(first, *expected(fault)):
                 yield fault, "right"
             else:
                 yield fault, "unknown" if first["component"] == "unknown" or "unknown" in first["cause"] else "wrong"

@@ -45,7 +45,7 @@ print("%s:%d" % (haproxy.get("virtual_ip") or sys.argv[2], port))' "$project" "$
     [[ $now != "$endpoint" ]] || return 0
     endpoint=$now
     as_root app1 systemctl stop chaos 2>/dev/null || true
-    as_root app1 systemd-run -q --collect --unit chaos -p StandardOutput=append:/root/chaos.log python3 /root/writers.py "endpoint=$now" "session=$now"
+    as_root app1 systemd-run -q --collect --unit chaos -p StandardOutput=append:/root/chaos.log -p StandardError=journal python3 /root/writers.py "endpoint=$now" "session=$now"
 }
 
 # NAME

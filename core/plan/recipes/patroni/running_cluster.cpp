@@ -154,6 +154,24 @@ void refuseOtherPort(const PlanContext &context, PlanBuilder &plan)
     }
 }
 
+/// Patroni keeps no replication slots on a member with this tag, even on the leader. It drops them when they are idle, as after a restart, and the
+/// replicas then never stream again.
+void refuseLeaderThatMayNotLead(const PlanContext &context, PlanBuilder &plan)
+{
+    const Host &leader = *context.leader;
+    const FileFact &file = context.factsOf(leader).file(context.paths.patroniConfig());
+    const QString tag = valueIn(file, {QStringLiteral("tags"), QStringLiteral("nofailover")}).value_or(QString());
+    if (!leader.tags.noFailover || !file.content || tag.compare(u"true", Qt::CaseInsensitive) == 0
+        || !saysLeader(context.factsOf(leader)))
+        return;
+    plan.refuse(refusal("unsupported-change",
+                        PlanText::tr("%1 is the leader, and with the tag nofailover Patroni would drop its "
+                                     "replication slots")
+                            .arg(leader.name),
+                        advise(PlanText::tr("move the leader to another member with %1, then deploy again"),
+                               {taskCommand(TaskId::Switchover)})));
+}
+
 void warnOfInitdbOptions(const PlanContext &context, PlanBuilder &plan)
 {
     const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
@@ -294,6 +312,7 @@ void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
     refuseForeignSecrets(context, plan);
     refuseForgottenMembers(context, plan);
     refuseOtherPort(context, plan);
+    refuseLeaderThatMayNotLead(context, plan);
     warnOfInitdbOptions(context, plan);
     refuseAnotherEtcd(context, plan);
     refuseOtherEtcdPort(context, plan);

@@ -84,10 +84,12 @@ TEST_F(StoppedMember, AMissingTablespaceDirectoryIsNamedWithItsRemedy)
 
 TEST_F(StoppedMember, AFailedRewindRequiresAReinitialization)
 {
-    cluster_.facts["pg2"].lastWords = {
-        {"patroni_demo.service", "FATAL: requested timeline 4 does not contain minimum recovery point 0/19000000"}};
     stop("pg2", "starting");
-    EXPECT_THAT(text(AlertKind::Timeline), HasSubstr("howdahctl reinit PROJECT pg2"));
+    for (const char *error : {"FATAL: requested timeline 4 does not contain minimum recovery point 0/19000000",
+                              "PANIC: could not locate a valid checkpoint record"}) {
+        cluster_.facts["pg2"].lastWords = {{"patroni_demo.service", error}};
+        EXPECT_THAT(text(AlertKind::Timeline), HasSubstr("howdahctl reinit PROJECT pg2")) << error;
+    }
 }
 
 TEST_F(StoppedMember, AReplicaThatReadsTheArchiveHasAnAlertEvenWithoutLag)

@@ -88,6 +88,17 @@ TEST(RunningCluster, KeepsItsPort)
     expectRefused(simulation, "PostgreSQL on pg1 listens on port 5432, but the project specifies port 5433");
 }
 
+TEST(RunningCluster, TagsOnlyAReplicaNofailover)
+{
+    Simulation simulation = converged(plainProject());
+    simulation.project.hosts[1].tags.noFailover = true;
+    EXPECT_TRUE(simulation.plan().blocked.empty());
+    simulation.project.hosts[0].tags.noFailover = true;
+    const Plan plan = simulation.plan();
+    ASSERT_EQ(plan.blocked.size(), 1U);
+    EXPECT_EQ(plan.blocked[0].code, "unsupported-change");
+}
+
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)
 {
     Simulation simulation = converged(fullProject());
