@@ -86,7 +86,7 @@ if(HOWDAH_BUILD_DESKTOP)
     # Pictures of every page: `ninja howdah_gallery && howdah_gallery FOLDER`.
     file(GLOB scenes CONFIGURE_DEPENDS "${CMAKE_CURRENT_SOURCE_DIR}/unit/ui/*/*.cpp")
     list(FILTER scenes EXCLUDE REGEX "_test\\.cpp$")
-    add_executable(howdah_gallery EXCLUDE_FROM_ALL gallery/main.cpp ${scenes})
+    add_executable(howdah_gallery EXCLUDE_FROM_ALL gallery/main.cpp gallery/main_pages.cpp gallery/painted_words.cpp ${scenes})
     set_target_properties(howdah_gallery PROPERTIES UNITY_BUILD OFF) # the folders' helpers have the same names
     target_link_libraries(howdah_gallery PRIVATE howdah_options howdah_ui_window howdah_ui_test_main)
 endif()

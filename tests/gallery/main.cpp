@@ -1,7 +1,10 @@
 // howdah_gallery FOLDER [--language de] [--only PART]: every step of the window in every situation, then each page and dialog by itself, as
 // its own tests have it; light and dark, narrow and wide, as PNG files, for whoever wants to see what a change made of them.
+// With --main, only the main pages at 1366x768 and 1024x600; it prints the number of words on each.
 // Exits with 1 when a text is cut, or a scene is not what it was meant to be.
 
+#include "tests/gallery/main_pages.h"
+#include "tests/gallery/painted_words.h"
 #include "tests/support/ui/samples.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/live_sample.h"
@@ -180,6 +183,18 @@ void takeScenes(const QDir &folder, const Frame &frame, const Part &part, const 
     }
 }
 
+void takeMainPages(const QDir &folder)
+{
+    for (const Frame &frame : {Frame{"light-1366", {1366, 768}, false}, Frame{"dark-1024", {1024, 600}, true}}) {
+        ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
+        test::visitMainPages(frame.size, [&](QWidget &window, const QString &page) {
+            take(window, folder.filePath(QStringLiteral("%1-%2.png").arg(page, QLatin1String(frame.name))));
+            if (!frame.dark)
+                std::printf("%s %d\n", qPrintable(page), static_cast<int>(test::paintedWords(window).size()));
+        });
+    }
+}
+
 } // namespace
 
 int main(int argc, char **argv)
@@ -193,12 +208,17 @@ int main(int argc, char **argv)
                                       QStringLiteral("code"), QStringLiteral("en"));
     const QCommandLineOption only(QStringLiteral("only"), QStringLiteral("Only pages and dialogs of such a name"),
                                   QStringLiteral("part"));
-    parser.addOptions({language, only});
+    const QCommandLineOption mainPages(QStringLiteral("main"), QStringLiteral("Only the main pages, with word counts"));
+    parser.addOptions({language, only, mainPages});
     parser.addPositionalArgument(QStringLiteral("folder"), QStringLiteral("Where the pictures go"));
     parser.process(application);
     const QDir folder(parser.positionalArguments().value(0, QStringLiteral("gallery")));
     folder.mkpath(QStringLiteral("."));
     ui::installTranslations(application, QLocale(parser.value(language)));
+    if (parser.isSet(mainPages)) {
+        takeMainPages(folder);
+        return cut > 0 ? 1 : 0;
+    }
     for (const Frame &frame : frames) {
         ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
         if (!parser.isSet(only))

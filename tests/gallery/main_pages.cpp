@@ -1,0 +1,95 @@
+#include "tests/gallery/main_pages.h"
+
+#include "tests/support/ui/scene.h"
+#include "tests/unit/plan/scenarios.h"
+#include "tests/unit/ui/monitor/history_sample.h"
+#include "tests/unit/ui/monitor/tables/table_sample.h"
+#include "tests/unit/ui/pages/scenes.h"
+#include "tests/unit/ui/run/run_sample.h"
+#include "tests/unit/ui/start/scenes.h"
+#include "tests/unit/ui/wizard_review/compared.h"
+#include "ui/monitor/monitor_page.h"
+#include "ui/monitor/tables/table_health_view.h"
+#include "ui/window/main_window.h"
+#include "ui/window/mode_bar.h"
+
+#include <QTabWidget>
+#include <QTreeWidget>
+
+namespace howdah::test {
+
+namespace {
+
+using Visit = std::function<void(QWidget &, const QString &)>;
+
+void visitWizard(QSize size, const Visit &visit)
+{
+    RecentFixture fixture;
+    ui::MainWindow window(noAccess(), fixture.recent);
+    window.resize(size);
+    window.show();
+    visit(window, "start");
+    window.begin(sampleProject());
+    furnish(window.workspace(), sampleProject());
+    answerAll(window.workspace());
+    window.workspace().comparison.show(comparedWith(window.workspace(), bareFacts(sampleProject())));
+    for (const auto &[step, name] : {std::pair{ui::Step::Hosts, "hosts"},
+                                     {ui::Step::Disks, "disks"},
+                                     {ui::Step::Postgres, "postgresql"},
+                                     {ui::Step::Backups, "backups-step"},
+                                     {ui::Step::Network, "network"},
+                                     {ui::Step::Alerting, "alerting"},
+                                     {ui::Step::Review, "review"}}) {
+        window.goTo(step);
+        visit(window, name);
+    }
+    SampleRun run(sampleProject());
+    run.runSteps(14);
+    run.startNext();
+    window.workspace().deployment.replay(run.compared, run.events, {});
+    window.goTo(ui::Step::Deploy);
+    visit(window, "deploy");
+}
+
+void visitDailyPages(QSize size, const Visit &visit)
+{
+    Project project = sampleProject();
+    project.patroni.synchronousMode = SynchronousMode::On;
+    project.postgres.users = {{.name = "bi", .access = {{"app", "read-only"}}}};
+    const ScriptedCluster cluster(project);
+    table_sample::expectReading(cluster, true);
+    static_cast<void>(keepSampleHistory(project));
+    RecentFixture fixture;
+    ui::MainWindow window(cluster.workspace->access(), fixture.recent);
+    window.resize(size);
+    window.show();
+    window.begin(project);
+    furnish(window.workspace(), project);
+    const auto show = [&](int mode, const char *name) {
+        window.findChild<ui::ModeBar *>()->setMode(mode);
+        cluster.sample.showIn(window.workspace());
+        if (auto *access = window.findChild<ui::LiveAccess *>(); waitUntil([&] { return !access->isReading(); }))
+            access->setReading(sampleAccess(project));
+        visit(window, name);
+    };
+    show(1, "monitor");
+    window.findChild<ui::MonitorPage *>()->showTab(ui::MonitorTabs::Charts);
+    visit(window, "charts");
+    show(2, "backups");
+    show(4, "parameters");
+    show(3, "databases");
+    auto *tables = window.findChild<ui::TableHealthView *>();
+    qobject_cast<QTabWidget *>(tables->parentWidget()->parentWidget())->setCurrentWidget(tables);
+    if (waitUntil([&] { return tables->findChild<QTreeWidget *>()->topLevelItemCount() > 0; }))
+        visit(window, "table-health");
+}
+
+} // namespace
+
+void visitMainPages(QSize size, const Visit &visit)
+{
+    visitWizard(size, visit);
+    visitDailyPages(size, visit);
+}
+
+} // namespace howdah::test
