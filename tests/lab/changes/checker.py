@@ -24,6 +24,11 @@ REFUSED = (2, 4)
 # What a cluster with a history may have in addition to a new one. The manual's page changes.md lists the same.
 LEFTOVERS = r"cluster (role|database|tablespace|dynamic \.failsafe_mode)\b|\S+ file (/usr/local/|.*/access\.json)"
 KEPT = r".* (output_plugin_libraries|\S*\.(output_plugin_libraries|synchronous_node_count))$"
+# A revert drops no extension and no tablespace, so the settings that they need stay.
+NOT_REVERTED = {
+    r'/extensions": \["pg_stat_statements': r".*[ .](shared_preload_libraries|pg_stat_statements\.\w+)$",
+    r"postgres/temp_parent": r".*[ .]temp_tablespaces$",
+}
 OF_INITDB = r"\S+ (setting|configured) (lc_\w+|DateStyle|datestyle)$"
 # Keys and certificates are random, and a package manager writes some files.
 INCOMPARABLE = r"\S+ file (.*\.(pem|key|crl)|/etc/(ld\.so\.cache|machine-id|fstab|g?shadow-?|passwd-?|group-?))$"
@@ -48,6 +53,11 @@ def states(history):
 
 def is_edit(step):
     return step["step"].startswith("edit ")
+
+
+def edited(history, pattern):
+    """What the pattern matches in the accepted edits."""
+    return [found for step in history["step"] if is_edit(step) and step["exit"] == 0 for found in re.findall(pattern, step["step"])]
 
 
 def is_taken_back(step):
@@ -140,6 +150,8 @@ def equals_a_new_cluster(history):
 
         def is_compared(name):
             is_left_over = name not in known["new"] and re.match(LEFTOVERS, name)
+            if name.removeprefix("cluster database ") in edited(history, r"postgres/databases/(\w+)/owner"):
+                return name not in known["final"]
             return not (is_left_over or any(re.match(pattern, name) for pattern in (INCOMPARABLE, KEPT, OF_INITDB)))
 
         yield from differences(known["final"], known["new"], is_compared)
@@ -147,10 +159,13 @@ def equals_a_new_cluster(history):
 
 def reverts(history):
     known = states(history)
+    kept = [KEPT] + [setting for edit, setting in NOT_REVERTED.items() if edited(history, edit)]
+
+    def is_compared(name):
+        return re.match(SETTINGS, name) and not any(re.match(pattern, name) for pattern in kept)
+
     if "reverted" in known:
-        yield from differences(
-            known["first"], known["reverted"], lambda name: re.match(SETTINGS, name) and not re.match(KEPT, name)
-        )
+        yield from differences(known["first"], known["reverted"], is_compared)
 
 
 def restores(history):

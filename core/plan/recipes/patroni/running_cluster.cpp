@@ -6,6 +6,7 @@
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/unusable_secrets.h"
 
+#include "core/project/access/users.h"
 #include "core/project/file/yaml_parser.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
@@ -172,7 +173,7 @@ void refuseLeaderThatMayNotLead(const PlanContext &context, PlanBuilder &plan)
                                {taskCommand(TaskId::Switchover)})));
 }
 
-void warnOfInitdbOptions(const PlanContext &context, PlanBuilder &plan)
+void warnOfIgnoredChanges(const PlanContext &context, PlanBuilder &plan)
 {
     const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
     if (!record || !context.initialized)
@@ -184,6 +185,13 @@ void warnOfInitdbOptions(const PlanContext &context, PlanBuilder &plan)
                                 "takes them from the project"),
                    advise(PlanText::tr("to change them, deploy a new cluster and move the databases with %1"),
                           {taskCommand(TaskId::Migrate)})});
+    for (const Database &database : wanted.databases) {
+        const auto old = std::ranges::find(deployed.databases, database.name, &Database::name);
+        if (old != deployed.databases.end() && ownerOf(*old) != ownerOf(database))
+            plan.warn({PlanText::tr("does not change the owner of database %1 from %2 to %3")
+                           .arg(database.name, ownerOf(*old), ownerOf(database)),
+                       PlanText::tr("unless you have done so, run REASSIGN OWNED in that database")});
+    }
 }
 
 /// Where a member's Patroni finds etcd: "10.1.0.11:2379".
@@ -313,7 +321,7 @@ void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
     refuseForgottenMembers(context, plan);
     refuseOtherPort(context, plan);
     refuseLeaderThatMayNotLead(context, plan);
-    warnOfInitdbOptions(context, plan);
+    warnOfIgnoredChanges(context, plan);
     refuseAnotherEtcd(context, plan);
     refuseOtherEtcdPort(context, plan);
     for (const Repository &repository : repositories) {
