@@ -24,6 +24,7 @@
 #include "app/howdahctl/commands/migrate_command.h"
 #include "app/howdahctl/commands/site_command.h"
 #include "app/howdahctl/commands/user_commands.h"
+#include "app/howdahctl/commands/vacuum_command.h"
 #include "core/project/file/project_schema.h"
 #include "core/project/near_words.h"
 #include "core/secrets/memory_dump.h"
@@ -267,6 +268,7 @@ int main(int argc, char **argv)
     activity->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     activity->callback([&] { code = runActivity(common, activityOptions); });
     addTablesCommand(app, arguments, common, code);
+    addVacuumCommand(app, arguments, common, code);
 
     int days = 90;
     CLI::App *audit = app.add_subcommand("report", "Print an audit report as a single HTML page (changes nothing)");

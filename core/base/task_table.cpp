@@ -78,6 +78,8 @@ std::vector<TaskRow> TaskText::rows()
          .examples = "activity prod.howdah pg1\n"
                      "activity prod.howdah --cancel 4711"},
         {.name = "tables", .command = "tables", .group = monitor, .examples = "tables prod.howdah --database shop"},
+        {.name = "vacuum", .runTitle = QT_TR_NOOP("Vacuum"),
+         .command = "vacuum", .group = monitor, .examples = "vacuum prod.howdah --database shop --table public.orders"},
         {.name = "logs", .id = TaskId::Logs, .title = QT_TR_NOOP("Logs"),
          .command = "logs", .group = monitor, .examples = "logs prod.howdah pg2 --of etcd --follow"},
         {.name = "history", .id = TaskId::History, .title = QT_TR_NOOP("Events"),

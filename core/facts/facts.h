@@ -2,6 +2,7 @@
 
 #include "core/base/secret.h"
 #include "core/facts/host/firewall_facts.h"
+#include "core/facts/host/host_load.h"
 #include "core/facts/host/network_facts.h"
 #include "core/facts/live/live_facts.h"
 #include "core/facts/live/operation_facts.h"
@@ -94,6 +95,7 @@ struct UnitFact {
     QString fragment;                            ///< FragmentPath
     bool needsReload = false;                    ///< NeedDaemonReload
     qint64 activeSince = 0;                      ///< seconds since the epoch; 0 = never
+    qint64 nextElapse = 0;                       ///< of a timer, likewise
 };
 
 struct Listener {
@@ -187,9 +189,10 @@ struct HostFacts {
     QString bootId;
     bool container = false;
     int cores = 0;
-    qint64 memory = 0;    ///< bytes
-    qint64 clock = 0;     ///< the host's clock when asked, milliseconds since the epoch
-    qint64 clockSkew = 0; ///< milliseconds, host minus ours, ± half the round trip
+    qint64 memory = 0;              ///< bytes
+    qint64 clock = 0;               ///< the host's clock when asked, milliseconds since the epoch
+    qint64 clockSkew = 0;           ///< milliseconds, host minus ours, ± half the round trip
+    std::optional<HostLoad> load{}; ///< of a member, with FactRequest::live
     bool timeSynchronized = false;
     QString timeService; ///< active one: "chrony.service"; "" = none
     bool rebootRequired = false;

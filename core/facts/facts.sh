@@ -82,6 +82,10 @@ host() {
         frame os-release
         cat /etc/os-release
     fi
+    if [ "$live$only_patroni" = 10 ] && [ "$rest_port" != 0 ]; then
+        frame load
+        grep -hE '^(cpu |Mem(Total|Available):| *[0-9]+ +[0-9]+ )' /proc/stat /proc/meminfo /proc/diskstats
+    fi
 }
 
 # Asks over D-Bus and may have to start systemd-timedated for it: only where timesyncd has not said so, and beside the rest.
@@ -230,7 +234,7 @@ units() {
     {
         errors=$(
             TZ=UTC bounded 20 systemctl show --no-pager \
-                -p Names,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,NeedDaemonReload,ActiveEnterTimestamp -- "$@" \
+                -p Names,LoadState,ActiveState,SubState,UnitFileState,FragmentPath,NeedDaemonReload,ActiveEnterTimestamp,NextElapseUSecRealtime -- "$@" \
                 systemd-timesyncd.service 'chrony*.service' '*ntp*.service' 2>&1 >&3
         )
         case $? in 124 | 137) errors='no answer within 20 s' ;; esac

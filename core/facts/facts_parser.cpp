@@ -45,6 +45,7 @@ Result<> addHost(const Sections &sections, HostFacts &facts)
 
     // The script reads the clock at its start and at its end: the middle is what the middle of the round trip compares with.
     const qint64 start = facts.clock;
+    facts.load = parseHostLoad(sections.body("load"), start);
     if (const Result<> clock = parseHost(sections.body("clock"), facts); !clock)
         return clock;
     facts.clock = start + (facts.clock - start) / 2;

@@ -15,6 +15,10 @@ public:
     [[nodiscard]] static HistoryFile of(const QString &projectId, const QString &member);
 
     [[nodiscard]] const QString &path() const { return path_; }
+    [[nodiscard]] QString hostPath() const
+    {
+        return path_ + QStringLiteral("-host");
+    } ///< of the figures of the member's host
     /// Oldest first. A time that another window has kept already counts once. Error: Io.
     [[nodiscard]] Result<> add(const std::vector<Reading> &readings) const;
     /// Those since then, oldest first, one for every `step` seconds: a multiple of what is kept so far back. No file has none. Error: Io.

@@ -26,6 +26,19 @@ void addRates(Reading &reading, const WorkCounters &before, const WorkCounters &
     reading[Figure::Checkpoints] = now.checkpoint == before.checkpoint ? 0 : 1;
 }
 
+/// The counters start again with a reboot.
+void addLoad(Reading &reading, const HostLoad &before, const HostLoad &now)
+{
+    const double elapsed = static_cast<double>(now.at) - static_cast<double>(before.at);
+    if (now.ticks <= before.ticks || elapsed <= 0)
+        return;
+    const auto percent = [](double part, double whole) { return std::clamp(100 * part / whole, 0.0, 100.0); };
+    reading[Figure::Cpu] = 100 - percent(now.idleTicks - before.idleTicks, now.ticks - before.ticks);
+    for (const auto &[device, busy] : now.diskBusyMs.asKeyValueRange())
+        reading[Figure::DiskBusy] = std::max(reading[Figure::DiskBusy].value_or(0),
+                                             percent(busy - before.diskBusyMs.value(device, busy), elapsed));
+}
+
 std::optional<double> fullestDisk(const Project &project, const HostFacts &facts)
 {
     std::optional<double> most;
@@ -52,6 +65,10 @@ std::optional<Reading> Meter::read(const Project &project, const MemberStatus &m
     const LivePostgres live = facts.live.value_or(LivePostgres());
     if (goesOn && work_ && live.work && live.started == started_)
         addRates(reading, *work_, *live.work);
+    reading[Figure::Memory] = facts.load ? facts.load->memoryUsed : std::nullopt;
+    if (goesOn && load_ && facts.load)
+        addLoad(reading, *load_, *facts.load);
+    load_ = facts.load;
     when_ = when;
     started_ = live.started;
     work_ = live.work;
@@ -67,7 +84,8 @@ Reading merged(const Reading &earlier, const Reading &later)
         const std::optional<double> b = later[figure];
         if (!a || !b)
             both[figure] = a ? a : b;
-        else if (figure == Figure::Transactions || figure == Figure::Wal)
+        else if (figure == Figure::Transactions || figure == Figure::Wal || figure == Figure::Cpu
+                 || figure == Figure::DiskBusy)
             both[figure] = *a + (*b - *a) * weight;
         else
             both[figure] = figure == Figure::Checkpoints ? *a + *b : std::max(*a, *b);

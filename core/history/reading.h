@@ -13,10 +13,14 @@ enum class Figure {
     Wal,          ///< bytes written a second, by a leader
     Lag,          ///< bytes that a replica has not replayed, the most
     Disk,         ///< per cent of the fullest filesystem with its data, the most
-    Checkpoints   ///< how many a leader completed
+    Checkpoints,  ///< how many a leader completed
+    Cpu,          ///< percent of the host's CPU time, on average
+    Memory,       ///< percent of the host's memory, the most
+    DiskBusy      ///< percent of the time in which the host's busiest disk had requests, on average
 };
 inline constexpr std::array allFigures{Figure::Transactions, Figure::Sessions, Figure::Wal,
-                                       Figure::Lag,          Figure::Disk,     Figure::Checkpoints};
+                                       Figure::Lag,          Figure::Disk,     Figure::Checkpoints,
+                                       Figure::Cpu,          Figure::Memory,   Figure::DiskBusy};
 
 /// What one member did in a stretch of time. A figure that nobody saw is absent, and never zero.
 struct Reading {
@@ -46,6 +50,7 @@ private:
     qint64 when_ = 0;
     qint64 started_ = 0; ///< the server
     std::optional<WorkCounters> work_;
+    std::optional<HostLoad> load_;
 };
 
 /// One reading for both: rates are averaged, counts added, and of the others the peak stays.

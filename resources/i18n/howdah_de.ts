@@ -14452,6 +14452,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>move the leader to another member with %1, then deploy again</source>
         <translation>verlegen Sie den Leader mit %1 auf ein anderes Mitglied und stellen Sie dann erneut bereit</translation>
     </message>
+    <message>
+        <source>does not change the owner of database %1 from %2 to %3</source>
+        <translation>ändert den Eigentümer der Datenbank %1 nicht von %2 auf %3</translation>
+    </message>
+    <message>
+        <source>unless you have done so, run REASSIGN OWNED in that database</source>
+        <translation>führen Sie in dieser Datenbank REASSIGN OWNED aus, falls noch nicht geschehen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -18671,6 +18679,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Run %1.</source>
         <translation>Führen Sie %1 aus.</translation>
+    </message>
+    <message>
+        <source>Vacuum</source>
+        <translation>Vacuum</translation>
     </message>
 </context>
 <context>
@@ -23173,6 +23185,30 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Use port 587 or 465. For a relay without TLS and login, turn off monitoring.email.tls.</source>
         <translation>Verwenden Sie Port 587 oder 465. Schalten Sie für ein Relay ohne TLS und Anmeldung monitoring.email.tls aus.</translation>
     </message>
+    <message>
+        <source>all tables</source>
+        <translation>alle Tabellen</translation>
+    </message>
+    <message>
+        <source>Analyze %1 in %2</source>
+        <translation>Analyze für %1 in %2</translation>
+    </message>
+    <message>
+        <source>Vacuum %1 in %2</source>
+        <translation>Vacuum für %1 in %2</translation>
+    </message>
+    <message>
+        <source>Reads and writes continue. A change of a table&apos;s definition waits, and queries on that table then wait behind it.</source>
+        <translation>Lesen und Schreiben laufen weiter. Eine Änderung der Tabellendefinition wartet, und Abfragen auf diese Tabelle warten dann dahinter.</translation>
+    </message>
+    <message>
+        <source>It is not throttled, so it adds I/O and WAL. You can stop it at any time.</source>
+        <translation>Es wird nicht gedrosselt und erzeugt daher I/O und WAL. Sie können es jederzeit stoppen.</translation>
+    </message>
+    <message>
+        <source>%1: done</source>
+        <translation>%1: fertig</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -25184,10 +25220,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::AccessCheck</name>
     <message>
-        <source>Can it connect?</source>
-        <translation>Ist die Verbindung möglich?</translation>
-    </message>
-    <message>
         <source>Login</source>
         <translation>Login</translation>
     </message>
@@ -25937,6 +25969,26 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>New access</source>
         <translation>Neuer Zugriff</translation>
     </message>
+    <message>
+        <source>Deploy</source>
+        <translation>Bereitstellen</translation>
+    </message>
+    <message>
+        <source>Deploy and accept the loss</source>
+        <translation>Bereitstellen und Verlust akzeptieren</translation>
+    </message>
+    <message>
+        <source>Deploy and &amp;restart</source>
+        <translation>Bereitstellen und &amp;neu starten</translation>
+    </message>
+    <message>
+        <source>Deplo&amp;y now</source>
+        <translation>&amp;Jetzt bereitstellen</translation>
+    </message>
+    <message>
+        <source>Disks to format</source>
+        <translation>Zu formatierende Festplatten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AuthorityDialog</name>
@@ -26078,16 +26130,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Im Repository</translation>
     </message>
     <message>
-        <source>Required WAL</source>
-        <translation>Benötigtes WAL</translation>
-    </message>
-    <message>
         <source>%1 (repository 2)</source>
         <translation>%1 (Repository 2)</translation>
     </message>
     <message>
         <source>%1; PostgreSQL %2, copy only</source>
         <translation>%1; PostgreSQL %2, nur als Kopie</translation>
+    </message>
+    <message>
+        <source>Required WAL: %1 to %2</source>
+        <translation>Benötigtes WAL: %1 bis %2</translation>
     </message>
 </context>
 <context>
@@ -26097,28 +26149,12 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Backups</translation>
     </message>
     <message>
-        <source>Backups in the repository and the time range available for point-in-time recovery.</source>
-        <translation>Backups im Repository und der für Point-in-Time-Recovery verfügbare Zeitraum.</translation>
-    </message>
-    <message>
         <source>Back up &amp;now…</source>
         <translation>Jetzt &amp;sichern…</translation>
     </message>
     <message>
-        <source>&amp;Schedule and repository…</source>
-        <translation>&amp;Zeitplan und Repository…</translation>
-    </message>
-    <message>
-        <source>Set &amp;up backups…</source>
-        <translation>Backups &amp;einrichten…</translation>
-    </message>
-    <message>
         <source>Backups in the repository, newest first</source>
         <translation>Backups im Repository, neueste zuerst</translation>
-    </message>
-    <message>
-        <source>Backups in the repository</source>
-        <translation>Backups im Repository</translation>
     </message>
     <message>
         <source>Read-only mode is on</source>
@@ -26137,24 +26173,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Warten auf Antwort der Hosts.</translation>
     </message>
     <message>
-        <source>The repository has no backups yet, so there is nothing to restore.</source>
-        <translation>Das Repository enthält noch keine Backups, daher kann nichts wiederhergestellt werden.</translation>
-    </message>
-    <message>
-        <source>Restorable up to %1, %2 ago</source>
-        <translation>Wiederherstellbar bis %1, vor %2</translation>
-    </message>
-    <message>
         <source>Restorable only up to %1: WAL %2 is not archived</source>
         <translation>Wiederherstellbar nur bis %1: WAL %2 ist nicht archiviert</translation>
-    </message>
-    <message>
-        <source>Since %1</source>
-        <translation>Seit %1</translation>
-    </message>
-    <message>
-        <source>%1 full, %2 differential, %3 incremental</source>
-        <translation>%1 vollständig, %2 differenziell, %3 inkrementell</translation>
     </message>
     <message>
         <source>Point-in-time &amp;recovery…</source>
@@ -26163,10 +26183,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The cluster has no leader</source>
         <translation>Der Cluster hat keinen Leader</translation>
-    </message>
-    <message>
-        <source>leaders, backups and restorable time ranges</source>
-        <translation>Leader, Backups und wiederherstellbare Zeiträume</translation>
     </message>
     <message>
         <source>No backups found</source>
@@ -26180,25 +26196,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Restorable only up to %1: WAL archiving is delayed</source>
         <translation>Wiederherstellbar nur bis %1: WAL-Archivierung ist verzögert</translation>
     </message>
-    <message numerus="yes">
-        <source>Since %1, with %n gap(s) left by a restore</source>
-        <translation>
-            <numerusform>Seit %1, mit %n Lücke durch eine Wiederherstellung</numerusform>
-            <numerusform>Seit %1, mit %n Lücken durch eine Wiederherstellung</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>&amp;Kept copies…</source>
-        <translation>Aufbewahrte &amp;Kopien…</translation>
-    </message>
-    <message>
-        <source>Recent history</source>
-        <translation>Jüngster Verlauf</translation>
-    </message>
-    <message>
-        <source>From this backup, you can restore to any time from %1 onward for which WAL is archived. This list does not detect missing WAL files; a restore test does.</source>
-        <translation>Mit diesem Backup können Sie jeden Zeitpunkt ab %1 wiederherstellen, für den WAL archiviert ist. Diese Liste erkennt fehlende WAL-Dateien nicht; ein Wiederherstellungstest erkennt sie.</translation>
-    </message>
     <message>
         <source>This backup is from before the major version changed. You can restore it as a copy, or recover a table or database from it.</source>
         <translation>Dieses Backup stammt aus der Zeit vor dem Wechsel der Hauptversion. Sie können es als Kopie wiederherstellen oder eine Tabelle oder Datenbank daraus wiederherstellen.</translation>
@@ -26206,10 +26203,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Restorable only up to %1: WAL %2 is missing</source>
         <translation>Nur bis %1 wiederherstellbar: WAL %2 fehlt</translation>
-    </message>
-    <message>
-        <source>Since %1, with gaps: WAL is missing</source>
-        <translation>Seit %1, mit Lücken: WAL fehlt</translation>
     </message>
     <message>
         <source>This backup contains pages with checksum errors. A restore uses it only on request.</source>
@@ -26228,8 +26221,40 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Wiederherstellungspaket speichern…</translation>
     </message>
     <message>
-        <source>Create restore p&amp;oint…</source>
-        <translation>Restore-&amp;Punkt anlegen…</translation>
+        <source>A restore takes %1.</source>
+        <translation>Eine Wiederherstellung dauert %1.</translation>
+    </message>
+    <message>
+        <source>A restore test measures how long a restore takes.</source>
+        <translation>Ein Wiederherstellungstest misst die Dauer.</translation>
+    </message>
+    <message>
+        <source>Next backup: %1.</source>
+        <translation>Nächstes Backup: %1.</translation>
+    </message>
+    <message>
+        <source>&amp;Settings…</source>
+        <translation>Ei&amp;nstellungen…</translation>
+    </message>
+    <message>
+        <source>A restore has left a gap.</source>
+        <translation>Eine Wiederherstellung hat eine Lücke hinterlassen.</translation>
+    </message>
+    <message>
+        <source>Missing WAL has left a gap.</source>
+        <translation>Fehlendes WAL hat eine Lücke hinterlassen.</translation>
+    </message>
+    <message>
+        <source>The repository has no backup from which this cluster can be restored.</source>
+        <translation>Das Repository enthält kein Backup, aus dem sich dieser Cluster wiederherstellen lässt.</translation>
+    </message>
+    <message>
+        <source>Restorable from %1.</source>
+        <translation>Wiederherstellbar ab %1.</translation>
+    </message>
+    <message>
+        <source>Restorable from %1 to %2</source>
+        <translation>Wiederherstellbar von %1 bis %2</translation>
     </message>
 </context>
 <context>
@@ -26334,10 +26359,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         </translation>
     </message>
     <message>
-        <source>Start from the latest backup</source>
-        <translation>Mit dem neuesten Backup beginnen</translation>
-    </message>
-    <message>
         <source>New cluster</source>
         <translation>Neuer Cluster</translation>
     </message>
@@ -26400,6 +26421,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>If the backups were deleted from a versioned bucket: a time just before that.</source>
         <translation>Wenn die Backups aus einem versionierten Bucket gelöscht wurden: ein Zeitpunkt kurz davor.</translation>
+    </message>
+    <message>
+        <source>Start from the backups of a cluster that no longer runs</source>
+        <translation>Aus den Backups eines stillgelegten Clusters starten</translation>
     </message>
 </context>
 <context>
@@ -26621,10 +26646,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 </context>
 <context>
     <name>howdah::ui::ChangesBar</name>
-    <message>
-        <source>Review changes</source>
-        <translation>Änderungen überprüfen</translation>
-    </message>
     <message numerus="yes">
         <source>%n change(s) not deployed: %1</source>
         <translation>
@@ -26704,14 +26725,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;Jahr</translation>
     </message>
     <message>
-        <source>Transactions</source>
-        <translation>Transaktionen</translation>
-    </message>
-    <message>
-        <source>per second, average</source>
-        <translation>pro Sekunde, Mittelwert</translation>
-    </message>
-    <message>
         <source>Sessions</source>
         <translation>Sitzungen</translation>
     </message>
@@ -26754,6 +26767,30 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>One point per %1 · shaded: no data · ▾ new leader</source>
         <translation>Ein Punkt pro %1 · schattiert: keine Daten · ▾ neuer Leader</translation>
+    </message>
+    <message>
+        <source>Transactions/s</source>
+        <translation>Transaktionen/s</translation>
+    </message>
+    <message>
+        <source>CPU busy</source>
+        <translation>CPU-Auslastung</translation>
+    </message>
+    <message>
+        <source>Memory used</source>
+        <translation>Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>peak, without the file cache</source>
+        <translation>Spitze, ohne den Dateicache</translation>
+    </message>
+    <message>
+        <source>Disk I/O</source>
+        <translation>Datenträger-I/O</translation>
+    </message>
+    <message>
+        <source>time that the busiest disk was working</source>
+        <translation>Zeit, in der der am stärksten belastete Datenträger arbeitete</translation>
     </message>
 </context>
 <context>
@@ -27187,14 +27224,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Quorum replica</source>
         <translation>Quorum-Replikat</translation>
-    </message>
-    <message>
-        <source>Failover timing: %1</source>
-        <translation>Failover-Zeiten: %1</translation>
-    </message>
-    <message>
-        <source>Replication: %1</source>
-        <translation>Replikation: %1</translation>
     </message>
     <message>
         <source>not running</source>
@@ -27708,16 +27737,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>nicht im Cluster</translation>
     </message>
     <message>
-        <source>exists</source>
-        <translation>vorhanden</translation>
-    </message>
-    <message>
         <source>belongs to %1</source>
         <translation>gehört %1</translation>
     </message>
     <message>
         <source>Status</source>
         <translation>Status</translation>
+    </message>
+    <message>
+        <source>Size</source>
+        <translation>Größe</translation>
     </message>
 </context>
 <context>
@@ -28004,6 +28033,13 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Select a host or a cell under Connectivity.</source>
         <translation>Wählen Sie einen Host oder eine Zelle unter „Konnektivität“ aus.</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n Prüfung bestanden</numerusform>
+            <numerusform>%n Prüfungen bestanden</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -29520,6 +29556,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Checking the hosts changes nothing on them.</source>
         <translation>Die Prüfung ändert nichts auf den Hosts.</translation>
     </message>
+    <message>
+        <source>Connectivity: blocked ports</source>
+        <translation>Erreichbarkeit: blockierte Ports</translation>
+    </message>
+    <message>
+        <source>Connectivity</source>
+        <translation>Erreichbarkeit</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ImpactBox</name>
@@ -29739,18 +29783,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>etcd</translation>
     </message>
     <message>
-        <source>Role</source>
-        <translation>Rolle</translation>
-    </message>
-    <message>
-        <source>Replica, synchronous</source>
-        <translation>Replikat, synchron</translation>
-    </message>
-    <message>
-        <source>Replica, asynchronous</source>
-        <translation>Replikat, asynchron</translation>
-    </message>
-    <message>
         <source>State</source>
         <translation>Zustand</translation>
     </message>
@@ -29866,10 +29898,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Wenn %1 jetzt ausfällt</translation>
     </message>
     <message>
-        <source>eligible: %1</source>
-        <translation>geeignet: %1</translation>
-    </message>
-    <message>
         <source>not eligible: %1</source>
         <translation>nicht geeignet: %1</translation>
     </message>
@@ -29880,10 +29908,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 (%2 not yet received)</source>
         <translation>%1 (%2 noch nicht empfangen)</translation>
-    </message>
-    <message>
-        <source>Sessions</source>
-        <translation>Sitzungen</translation>
     </message>
     <message>
         <source>Read pool</source>
@@ -29976,6 +30000,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>expires %1</source>
         <translation>läuft ab: %1</translation>
+    </message>
+    <message>
+        <source>More</source>
+        <translation>Mehr</translation>
+    </message>
+    <message>
+        <source>Failover timing</source>
+        <translation>Failover-Zeiten</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>Replikation</translation>
+    </message>
+    <message>
+        <source>can be promoted</source>
+        <translation>kann Leader werden</translation>
     </message>
 </context>
 <context>
@@ -30382,10 +30422,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Das Failover wird nur automatisch fortgesetzt, solange dieses Fenster geöffnet ist. Andernfalls bleibt es pausiert, bis Sie es fortsetzen, und bei einem Ausfall des Leaders wird kein Replikat befördert.</translation>
     </message>
     <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
         <source>Leave paused</source>
         <translation>Pausiert lassen</translation>
     </message>
@@ -30655,10 +30691,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>&amp;Bearbeiten</translation>
     </message>
     <message>
-        <source>&amp;View</source>
-        <translation>&amp;Ansicht</translation>
-    </message>
-    <message>
         <source>&amp;Help</source>
         <translation>&amp;Hilfe</translation>
     </message>
@@ -30747,10 +30779,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Pake&amp;te aktualisieren…</translation>
     </message>
     <message>
-        <source>All &amp;clusters</source>
-        <translation>Alle &amp;Cluster</translation>
-    </message>
-    <message>
         <source>Undone: %1</source>
         <translation>Rückgängig gemacht: %1</translation>
     </message>
@@ -30775,10 +30803,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Übernahme v&amp;orhandener Server rückgängig machen…</translation>
     </message>
     <message>
-        <source>TLS is not enabled for this cluster</source>
-        <translation>TLS ist für diesen Cluster nicht aktiviert</translation>
-    </message>
-    <message>
         <source>Save recovery &amp;kit…</source>
         <translation>Wiederherstellungspa&amp;ket speichern…</translation>
     </message>
@@ -30797,22 +30821,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Export monitoring configuration…</source>
         <translation>Monitoring-Konfiguration exportieren…</translation>
-    </message>
-    <message>
-        <source>Howdah does not deploy Prometheus for this cluster</source>
-        <translation>Howdah stellt für diesen Cluster kein Prometheus bereit</translation>
-    </message>
-    <message>
-        <source>Howdah did not set up this cluster</source>
-        <translation>Howdah hat diesen Cluster nicht eingerichtet</translation>
-    </message>
-    <message>
-        <source>graphs, metrics, history, performance</source>
-        <translation>Grafiken, Metriken, Verlauf, Leistung</translation>
-    </message>
-    <message>
-        <source>Set up s&amp;tep</source>
-        <translation>Einrichtungssc&amp;hritt</translation>
     </message>
     <message>
         <source>minor upgrade, patch, reboot, operating system</source>
@@ -30962,6 +30970,50 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>named recovery target, before a release</source>
         <translation>benanntes Wiederherstellungsziel, vor einem Release</translation>
     </message>
+    <message>
+        <source>A&amp;ll clusters</source>
+        <translation>A&amp;lle Cluster</translation>
+    </message>
+    <message>
+        <source>graphs, metrics, history, performance, CPU, memory</source>
+        <translation>Graphen, Metriken, Verlauf, Leistung, CPU, Arbeitsspeicher</translation>
+    </message>
+    <message>
+        <source>Table health</source>
+        <translation>Tabellenzustand</translation>
+    </message>
+    <message>
+        <source>vacuum, analyze, bloat, sizes, unused indexes</source>
+        <translation>Vacuum, Analyze, Bloat, Größen, ungenutzte Indizes</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>incidents, what happened, failovers</source>
+        <translation>Vorfälle, was ist passiert, Failover</translation>
+    </message>
+    <message>
+        <source>Set up: %1</source>
+        <translation>Einrichten: %1</translation>
+    </message>
+    <message>
+        <source>disaster recovery, second data center</source>
+        <translation>Notfallwiederherstellung, zweites Rechenzentrum</translation>
+    </message>
+    <message>
+        <source>Mark as production</source>
+        <translation>Als Produktion markieren</translation>
+    </message>
+    <message>
+        <source>color, band, environment</source>
+        <translation>Farbe, Streifen, Umgebung</translation>
+    </message>
+    <message>
+        <source>Add standby site…</source>
+        <translation>Standby-Standort hinzufügen…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -30977,13 +31029,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Check finished in %3: %1 of %2 hosts responded</source>
         <translation>Prüfung nach %3 abgeschlossen: %1 von %2 Hosts haben geantwortet</translation>
     </message>
-    <message numerus="yes">
-        <source>Compared with %n host(s)</source>
-        <translation>
-            <numerusform>Mit %n Host verglichen</numerusform>
-            <numerusform>Mit %n Hosts verglichen</numerusform>
-        </translation>
-    </message>
     <message>
         <source>Deployment</source>
         <translation>Bereitstellung</translation>
@@ -30991,46 +31036,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Howdah</source>
         <translation>Howdah</translation>
-    </message>
-    <message>
-        <source>no file yet</source>
-        <translation>noch keine Datei</translation>
-    </message>
-    <message>
-        <source>unsaved changes</source>
-        <translation>ungespeicherte Änderungen</translation>
-    </message>
-    <message>
-        <source>saved, no changes</source>
-        <translation>gespeichert, keine Änderungen</translation>
-    </message>
-    <message>
-        <source>nothing to save yet</source>
-        <translation>noch nichts zu speichern</translation>
-    </message>
-    <message>
-        <source>Secrets: %1</source>
-        <translation>Secrets: %1</translation>
-    </message>
-    <message>
-        <source>unreachable</source>
-        <translation>nicht erreichbar</translation>
-    </message>
-    <message>
-        <source>reading or writing</source>
-        <translation>wird gelesen oder geschrieben</translation>
-    </message>
-    <message>
-        <source>never in the project file</source>
-        <translation>nie in der Projektdatei</translation>
-    </message>
-    <message>
-        <source>Secrets: encrypted file</source>
-        <translation>Secrets: verschlüsselte Datei</translation>
-    </message>
-    <message>
-        <source>Secrets</source>
-        <translation>Secrets</translation>
     </message>
     <message>
         <source>Monitor</source>
@@ -31043,10 +31048,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>project</source>
         <translation>Projekt</translation>
-    </message>
-    <message>
-        <source>passphrase required</source>
-        <translation>Passphrase erforderlich</translation>
     </message>
     <message>
         <source>In progress: %1</source>
@@ -31088,10 +31089,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 · Neustart ausstehend</translation>
     </message>
     <message>
-        <source>LSN </source>
-        <translation>LSN </translation>
-    </message>
-    <message>
         <source>%1 %2 %</source>
         <translation>%1 %2 %</translation>
     </message>
@@ -31115,8 +31112,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 Rückstand, zu groß</translation>
     </message>
     <message>
-        <source>replay lag %1</source>
-        <translation>Wiedergaberückstand %1</translation>
+        <source>lag %1</source>
+        <translation>Rückstand %1</translation>
     </message>
 </context>
 <context>
@@ -31389,22 +31386,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Neu initialisieren…</translation>
     </message>
     <message>
-        <source>Cluster</source>
-        <translation>Cluster</translation>
-    </message>
-    <message>
-        <source>Member</source>
-        <translation>Mitglied</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
-        <source>Member %1</source>
-        <translation>Mitglied %1</translation>
-    </message>
-    <message>
         <source>Read-only mode is on</source>
         <translation>Der Nur-Lesen-Modus ist aktiv</translation>
     </message>
@@ -31595,10 +31576,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>ps&amp;ql öffnen</translation>
     </message>
     <message>
-        <source>C&amp;harts</source>
-        <translation>Dia&amp;gramme</translation>
-    </message>
-    <message>
         <source>&amp;Logs of all hosts</source>
         <translation>&amp;Logs aller Hosts</translation>
     </message>
@@ -31722,6 +31699,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Mark this moment, so that you can restore to it by name</source>
         <translation>Diesen Moment markieren, um später über den Namen dorthin wiederherzustellen</translation>
     </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -31764,10 +31745,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Warten auf die Antwort der Hosts.</translation>
     </message>
     <message>
-        <source>All members are running and all hosts are reachable.</source>
-        <translation>Alle Mitglieder laufen und alle Hosts sind erreichbar.</translation>
-    </message>
-    <message>
         <source>Automatic failover resumes at %1.</source>
         <translation>Das automatische Failover wird um %1 fortgesetzt.</translation>
     </message>
@@ -31802,6 +31779,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Leader unknown</source>
         <translation>Leader unbekannt</translation>
+    </message>
+    <message>
+        <source>%1 is the leader.</source>
+        <translation>%1 ist der Leader.</translation>
     </message>
 </context>
 <context>
@@ -31840,10 +31821,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>&amp;Details</source>
         <translation>Deta&amp;ils</translation>
-    </message>
-    <message>
-        <source>%1 of %2 hosts responding</source>
-        <translation>%1 von %2 Hosts antworten</translation>
     </message>
     <message>
         <source>More actions</source>
@@ -32177,14 +32154,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Port: %1</translation>
     </message>
     <message>
-        <source>PostgreSQL keeps running, but only direct connections from the client networks work. For redundancy, add a second load balancer and list both in connection strings.</source>
-        <translation>PostgreSQL läuft weiter, aber nur direkte Verbindungen aus den Client-Netzen funktionieren. Fügen Sie für Redundanz einen zweiten Load-Balancer hinzu und geben Sie beide in den Verbindungszeichenfolgen an.</translation>
-    </message>
-    <message>
-        <source>all hosts use the same ports; click a port to change it</source>
-        <translation>alle Hosts verwenden dieselben Ports; zum Ändern auf einen Port klicken</translation>
-    </message>
-    <message>
         <source>Host roles</source>
         <translation>Host-Rollen</translation>
     </message>
@@ -32393,10 +32362,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Netzwerke des anderen Standorts ändern</translation>
     </message>
     <message>
-        <source>Clients stay connected during a switchover, but transaction mode breaks session state: SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in earlier versions, a client can run SQL as another user (CVE-2026-145683), and before 1.26.0 it can crash or hang the pooler without a login (CVE-2026-6664, -6668, -19888).</source>
-        <translation>Clients bleiben bei einer Umschaltung verbunden, aber im Transaktionsmodus geht Sitzungszustand verloren: SET, LISTEN, Advisory Locks und temporäre Tabellen. Verwenden Sie PgBouncer 1.26.2 oder neuer: In älteren Versionen kann ein Client SQL als anderer Benutzer ausführen (CVE-2026-145683), und vor 1.26.0 kann er den Pooler ohne Anmeldung abstürzen oder hängen lassen (CVE-2026-6664, -6668, -19888).</translation>
-    </message>
-    <message>
         <source>Without quorum, there is no failover, and the leader accepts writes only while it can reach all members.</source>
         <translation>Ohne Quorum gibt es kein Failover, und der Leader nimmt nur Schreibzugriffe an, solange er alle Mitglieder erreicht.</translation>
     </message>
@@ -32415,6 +32380,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Not available in %1. Without one, the connection string lists all load balancers.</source>
         <translation>In %1 nicht verfügbar. Ohne sie nennt die Verbindungszeichenfolge alle Load-Balancer.</translation>
+    </message>
+    <message>
+        <source>Clients stay connected during a switchover.</source>
+        <translation>Clients bleiben während eines Switchovers verbunden.</translation>
+    </message>
+    <message>
+        <source>Transaction mode breaks SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in earlier versions, a client can run SQL as another user.</source>
+        <translation>Im Transaktionsmodus funktionieren SET, LISTEN, Advisory Locks und temporäre Tabellen nicht. Verwenden Sie PgBouncer 1.26.2 oder neuer: In älteren Versionen kann ein Client SQL als anderer Benutzer ausführen.</translation>
+    </message>
+    <message>
+        <source>Only direct connections to the members work. Add a second load balancer.</source>
+        <translation>Nur direkte Verbindungen zu den Mitgliedern funktionieren. Fügen Sie einen zweiten Load-Balancer hinzu.</translation>
+    </message>
+    <message>
+        <source>All hosts use the same ports. Click a port to change it.</source>
+        <translation>Alle Hosts verwenden dieselben Ports. Zum Ändern auf einen Port klicken.</translation>
     </message>
 </context>
 <context>
@@ -32739,10 +32720,6 @@ Nicht enthalten: %3.</translation>
 <context>
     <name>howdah::ui::OperationRun</name>
     <message>
-        <source>Done after %1</source>
-        <translation>Fertig nach %1</translation>
-    </message>
-    <message>
         <source>Not confirmed after %1</source>
         <translation>Nach %1 nicht bestätigt</translation>
     </message>
@@ -32751,8 +32728,8 @@ Nicht enthalten: %3.</translation>
         <translation>Der Vorgang kann noch abgeschlossen werden. Der Monitor fragt den Cluster weiter ab und meldet es hier.</translation>
     </message>
     <message>
-        <source>Done: confirmed by Monitor after %1</source>
-        <translation>Fertig: nach %1 vom Monitor bestätigt</translation>
+        <source>%1: done after %2</source>
+        <translation>%1: fertig nach %2</translation>
     </message>
 </context>
 <context>
@@ -32841,10 +32818,6 @@ Nicht enthalten: %3.</translation>
         <translation>Ohne diesen Wert: %1</translation>
     </message>
     <message>
-        <source>%1 after the pending restart</source>
-        <translation>%1 nach dem ausstehenden Neustart</translation>
-    </message>
-    <message>
         <source>Running</source>
         <translation>Aktuell</translation>
     </message>
@@ -32857,20 +32830,28 @@ Nicht enthalten: %3.</translation>
         <translation>Zum Überschreiben klicken oder F2 drücken</translation>
     </message>
     <message>
-        <source>Default unit</source>
-        <translation>Standardeinheit</translation>
-    </message>
-    <message>
-        <source>a restart</source>
-        <translation>einen Neustart</translation>
-    </message>
-    <message>
-        <source>A change requires</source>
-        <translation>Änderung erfordert</translation>
-    </message>
-    <message>
         <source>automatic</source>
         <translation>automatisch</translation>
+    </message>
+    <message>
+        <source>Default unit: %1.</source>
+        <translation>Standardeinheit: %1.</translation>
+    </message>
+    <message>
+        <source>A change requires a restart.</source>
+        <translation>Eine Änderung erfordert einen Neustart.</translation>
+    </message>
+    <message>
+        <source>differs</source>
+        <translation>weicht ab</translation>
+    </message>
+    <message>
+        <source>%1 after a restart</source>
+        <translation>%1 nach einem Neustart</translation>
+    </message>
+    <message>
+        <source>Status</source>
+        <translation>Status</translation>
     </message>
 </context>
 <context>
@@ -32878,10 +32859,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>&amp;Set value</source>
         <translation>Wert &amp;setzen</translation>
-    </message>
-    <message>
-        <source>Reset to computed</source>
-        <translation>Auf berechneten Wert setzen</translation>
     </message>
     <message>
         <source>Parameters</source>
@@ -32916,30 +32893,35 @@ Nicht enthalten: %3.</translation>
         <translation>Berechnete Parameter ändern</translation>
     </message>
     <message>
-        <source>no hosts checked yet; values are computed on deploy</source>
-        <translation>noch keine Hosts geprüft; die Werte werden bei der Bereitstellung berechnet</translation>
-    </message>
-    <message numerus="yes">
-        <source>based on %n checked host(s)</source>
-        <translation>
-            <numerusform>basiert auf %n geprüften Host</numerusform>
-            <numerusform>basiert auf %n geprüften Hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>based on the smallest checked host (%1 of %n checked)</source>
-        <translation>
-            <numerusform>basiert auf dem kleinsten geprüften Host (%1 von %n geprüft)</numerusform>
-            <numerusform>basiert auf dem kleinsten geprüften Host (%1 von %n geprüft)</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>History…</source>
         <translation>Verlauf…</translation>
     </message>
     <message>
-        <source>automatic values follow the size of the hosts</source>
-        <translation>automatische Werte richten sich nach der Größe der Hosts</translation>
+        <source>Reset</source>
+        <translation>Zurücksetzen</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n value(s) not in effect on the leader</source>
+        <translation>
+            <numerusform>%n Wert ist auf dem Leader nicht wirksam</numerusform>
+            <numerusform>%n Werte sind auf dem Leader nicht wirksam</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>The leader uses these values</source>
+        <translation>Der Leader verwendet diese Werte</translation>
+    </message>
+    <message>
+        <source>The values on the leader have not been read</source>
+        <translation>Die Werte auf dem Leader wurden nicht gelesen</translation>
+    </message>
+    <message>
+        <source>Changes take effect with the next deployment.</source>
+        <translation>Änderungen werden mit der nächsten Bereitstellung wirksam.</translation>
+    </message>
+    <message>
+        <source>Computed values are based on %1, the smallest checked host.</source>
+        <translation>Berechnete Werte beruhen auf %1, dem kleinsten geprüften Host.</translation>
     </message>
 </context>
 <context>
@@ -34161,6 +34143,10 @@ Nicht enthalten: %3.</translation>
         <source>&amp;Discard</source>
         <translation>&amp;Verwerfen</translation>
     </message>
+    <message>
+        <source>&amp;Save</source>
+        <translation>&amp;Speichern</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ProjectModel</name>
@@ -34400,10 +34386,6 @@ Nicht enthalten: %3.</translation>
         <translation>Die WAL-Archivierung funktioniert</translation>
     </message>
     <message>
-        <source>%1 to %2</source>
-        <translation>%1 bis %2</translation>
-    </message>
-    <message>
         <source>No backup has been taken yet</source>
         <translation>Es wurde noch kein Backup erstellt</translation>
     </message>
@@ -34562,18 +34544,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>ports open / ports required</source>
         <translation>offene Ports / benötigte Ports</translation>
-    </message>
-    <message>
-        <source>all required ports are open</source>
-        <translation>alle benötigten Ports sind offen</translation>
-    </message>
-    <message>
-        <source>a required port is blocked</source>
-        <translation>ein benötigter Port ist blockiert</translation>
-    </message>
-    <message>
-        <source>striped: not tested yet</source>
-        <translation>schraffiert: noch nicht getestet</translation>
     </message>
 </context>
 <context>
@@ -35699,39 +35669,8 @@ Nicht enthalten: %3.</translation>
         <translation>Konnte %1 nicht schreiben: %2</translation>
     </message>
     <message>
-        <source>You can stop at any time and resume later.</source>
-        <translation>Sie können jederzeit anhalten und später fortsetzen.</translation>
-    </message>
-    <message>
-        <source>Deploy and erase 1 disk</source>
-        <translation>Bereitstellen und 1 Festplatte löschen</translation>
-    </message>
-    <message numerus="yes">
-        <source>Deploy and erase %n disks</source>
-        <translation>
-            <numerusform>Bereitstellen und %n Festplatte löschen</numerusform>
-            <numerusform>Bereitstellen und %n Festplatten löschen</numerusform>
-        </translation>
-    </message>
-    <message>
-        <source>This cannot be undone. It erases %1</source>
-        <translation>Dies lässt sich nicht rückgängig machen. Gelöscht wird: %1</translation>
-    </message>
-    <message>
-        <source>Cancel</source>
-        <translation>Abbrechen</translation>
-    </message>
-    <message>
-        <source>Deploy %1 now?</source>
-        <translation>%1 jetzt bereitstellen?</translation>
-    </message>
-    <message>
         <source>Compare the project with the hosts to preview all changes. The hosts are not modified.</source>
         <translation>Vergleichen Sie das Projekt mit den Hosts, um alle Änderungen vorab zu sehen. Die Hosts werden nicht geändert.</translation>
-    </message>
-    <message>
-        <source>Deplo&amp;y now</source>
-        <translation>&amp;Jetzt bereitstellen</translation>
     </message>
     <message>
         <source>Comp&amp;are</source>
@@ -35758,10 +35697,6 @@ Nicht enthalten: %3.</translation>
         <translation>Es gibt keinen Plan.</translation>
     </message>
     <message>
-        <source>Type %1 to confirm:</source>
-        <translation>Geben Sie zur Bestätigung %1 ein:</translation>
-    </message>
-    <message>
         <source>Follow or stop the deployment on the Deploy page.</source>
         <translation>Auf der Seite „Bereitstellen“ können Sie die Bereitstellung verfolgen oder anhalten.</translation>
     </message>
@@ -35772,10 +35707,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>The hosts are being changed. Compare again when the deployment has finished.</source>
         <translation>Die Hosts werden gerade geändert. Vergleichen Sie erneut, wenn die Bereitstellung abgeschlossen ist.</translation>
-    </message>
-    <message>
-        <source>Deploy and accept the loss</source>
-        <translation>Bereitstellen und Verlust akzeptieren</translation>
     </message>
     <message>
         <source>S&amp;ummary</source>
@@ -35792,17 +35723,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Files and commands</source>
         <translation>Dateien und Befehle</translation>
-    </message>
-    <message>
-        <source>This is the deployment plan. Nothing has been changed yet.</source>
-        <translation>Dies ist der Bereitstellungsplan. Es wurde noch nichts geändert.</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more in the summary</source>
-        <translation>
-            <numerusform>%n weiterer Eintrag in der Übersicht</numerusform>
-            <numerusform>%n weitere in der Übersicht</numerusform>
-        </translation>
     </message>
     <message>
         <source>Comparing the project with the hosts…</source>
@@ -35832,20 +35752,12 @@ Nicht enthalten: %3.</translation>
         <translation>Plan</translation>
     </message>
     <message>
-        <source>The restart stops writes while the leader restarts.</source>
-        <translation>Während der Leader neu startet, sind keine Schreibzugriffe möglich.</translation>
-    </message>
-    <message>
-        <source>Deploy and &amp;restart</source>
-        <translation>Bereitstellen und &amp;neu starten</translation>
-    </message>
-    <message>
         <source>These are the remaining steps of the deployment.</source>
         <translation>Dies sind die verbleibenden Schritte der Bereitstellung.</translation>
     </message>
     <message>
-        <source>This deployment removes %1</source>
-        <translation>Diese Bereitstellung entfernt %1</translation>
+        <source>Nothing has been changed yet.</source>
+        <translation>Noch wurde nichts geändert.</translation>
     </message>
 </context>
 <context>
@@ -36064,6 +35976,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Stop</source>
         <translation>Anhalten</translation>
+    </message>
+    <message>
+        <source>%1: done and verified</source>
+        <translation>%1: fertig und verifiziert</translation>
+    </message>
+    <message>
+        <source>Applied: %1</source>
+        <translation>Angewendet: %1</translation>
     </message>
 </context>
 <context>
@@ -36557,10 +36477,6 @@ Nicht enthalten: %2.</translation>
         <translation>&amp;Zurück</translation>
     </message>
     <message>
-        <source>Bac&amp;k: %1</source>
-        <translation>&amp;Zurück: %1</translation>
-    </message>
-    <message>
         <source>&amp;Next: %1</source>
         <translation>&amp;Weiter: %1</translation>
     </message>
@@ -36591,10 +36507,6 @@ Nicht enthalten: %2.</translation>
 </context>
 <context>
     <name>howdah::ui::SiteFlow</name>
-    <message>
-        <source>&amp;Add standby site…</source>
-        <translation>Standby-Standort &amp;hinzufügen…</translation>
-    </message>
     <message>
         <source>&amp;Open the other site</source>
         <translation>Anderen Standort ö&amp;ffnen</translation>
@@ -36945,16 +36857,8 @@ Nicht enthalten: %2.</translation>
         <translation>&amp;Neuer Cluster…</translation>
     </message>
     <message>
-        <source>Configure a cluster step by step. No host is changed until you click Deploy.</source>
-        <translation>Einen Cluster Schritt für Schritt konfigurieren. Kein Host wird geändert, bis Sie auf „Bereitstellen“ klicken.</translation>
-    </message>
-    <message>
         <source>Tr&amp;y on this computer…</source>
         <translation>Auf diesem Compute&amp;r testen…</translation>
-    </message>
-    <message>
-        <source>Run a small, disposable cluster in a local lab</source>
-        <translation>Einen kleinen Wegwerf-Cluster in einem lokalen Labor ausführen</translation>
     </message>
     <message>
         <source>Highly available PostgreSQL clusters</source>
@@ -36965,44 +36869,48 @@ Nicht enthalten: %2.</translation>
         <translation>Projekt ö&amp;ffnen…</translation>
     </message>
     <message>
-        <source>A .howdah file on this computer</source>
-        <translation>Eine .howdah-Datei auf diesem Computer</translation>
-    </message>
-    <message>
         <source>Connect to a r&amp;unning cluster…</source>
         <translation>Mit laufendem Cluster &amp;verbinden…</translation>
-    </message>
-    <message>
-        <source>Needs the address of one Patroni member. Opens read-only.</source>
-        <translation>Benötigt die Adresse eines Patroni-Mitglieds. Wird schreibgeschützt geöffnet.</translation>
-    </message>
-    <message>
-        <source>Projects are files on this computer. Secrets are stored in the keychain or an encrypted file. Howdah connects only to the hosts and repositories you specify. No telemetry.</source>
-        <translation>Projekte sind Dateien auf diesem Computer. Secrets werden im Schlüsselbund oder in einer verschlüsselten Datei gespeichert. Howdah verbindet sich nur mit den Hosts und Repositorys, die Sie angeben. Keine Telemetrie.</translation>
     </message>
     <message>
         <source>&amp;Import an inventory or patroni.yml…</source>
         <translation>&amp;Inventar oder patroni.yml importieren…</translation>
     </message>
     <message>
-        <source>From Ansible, Autobase or Pigsty. Review the result before a project is created.</source>
-        <translation>Aus Ansible, Autobase oder Pigsty. Sie prüfen das Ergebnis, bevor ein Projekt erstellt wird.</translation>
-    </message>
-    <message>
         <source>Adop&amp;t a server…</source>
         <translation>Server &amp;übernehmen…</translation>
-    </message>
-    <message>
-        <source>Keeps the existing data. Needs one PostgreSQL restart.</source>
-        <translation>Behält die vorhandenen Daten. Erfordert einen Neustart von PostgreSQL.</translation>
     </message>
     <message>
         <source>Open a recovery kit or rebui&amp;ld…</source>
         <translation>Wiederherstellungspaket öffnen &amp;oder neu aufbauen…</translation>
     </message>
     <message>
-        <source>Manage a cluster from this computer, or rebuild it from its backups</source>
-        <translation>Einen Cluster von diesem Computer aus verwalten oder aus seinen Backups neu aufbauen</translation>
+        <source>No host changes until you deploy</source>
+        <translation>Erst das Bereitstellen ändert Hosts</translation>
+    </message>
+    <message>
+        <source>A disposable cluster</source>
+        <translation>Ein Cluster zum Ausprobieren</translation>
+    </message>
+    <message>
+        <source>From Ansible, Autobase or Pigsty</source>
+        <translation>Aus Ansible, Autobase oder Pigsty</translation>
+    </message>
+    <message>
+        <source>Any Patroni cluster, read-only</source>
+        <translation>Jeder Patroni-Cluster, nur lesend</translation>
+    </message>
+    <message>
+        <source>Keeps its data; one restart</source>
+        <translation>Behält seine Daten; ein Neustart</translation>
+    </message>
+    <message>
+        <source>After losing this computer or the hosts</source>
+        <translation>Nach Verlust dieses Computers oder der Hosts</translation>
+    </message>
+    <message>
+        <source>Projects stay on this computer. No telemetry.</source>
+        <translation>Projekte bleiben auf diesem Computer. Keine Telemetrie.</translation>
     </message>
 </context>
 <context>
@@ -37018,10 +36926,6 @@ Nicht enthalten: %2.</translation>
 </context>
 <context>
     <name>howdah::ui::StartPage</name>
-    <message>
-        <source>Showing the last known status. No host is contacted until you open a project or click “Check all now”.</source>
-        <translation>Angezeigt wird der letzte bekannte Status. Kein Host wird kontaktiert, bis Sie ein Projekt öffnen oder auf „Alle jetzt prüfen“ klicken.</translation>
-    </message>
     <message>
         <source>Un&amp;do</source>
         <translation>Rück&amp;gängig</translation>
@@ -37101,6 +37005,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Re&amp;sume…</source>
         <translation>Fort&amp;setzen…</translation>
+    </message>
+    <message>
+        <source>Showing the last known status.</source>
+        <translation>Der letzte bekannte Status wird angezeigt.</translation>
     </message>
 </context>
 <context>
@@ -37226,8 +37134,28 @@ Nicht enthalten: %2.</translation>
         <translation>Die Statistiken konnten nicht gelesen werden</translation>
     </message>
     <message>
-        <source>read at %1</source>
-        <translation>gelesen: %1</translation>
+        <source>Vacuum…</source>
+        <translation>Vacuum…</translation>
+    </message>
+    <message>
+        <source>Vacuum or analyze the selected table, or else the whole database</source>
+        <translation>Vacuum oder Analyze für die ausgewählte Tabelle, sonst für die ganze Datenbank</translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>Stand: %1.</translation>
+    </message>
+    <message>
+        <source>Show Activity</source>
+        <translation>Aktivität anzeigen</translation>
+    </message>
+    <message>
+        <source>Analyze these…</source>
+        <translation>Analyze dafür…</translation>
+    </message>
+    <message>
+        <source>Vacuum these…</source>
+        <translation>Vacuum dafür…</translation>
     </message>
 </context>
 <context>
@@ -37395,14 +37323,6 @@ Nicht enthalten: %2.</translation>
 <context>
     <name>howdah::ui::TopologyLines</name>
     <message>
-        <source>synchronous</source>
-        <translation>synchron</translation>
-    </message>
-    <message>
-        <source>asynchronous</source>
-        <translation>asynchron</translation>
-    </message>
-    <message>
         <source>No leader</source>
         <translation>Kein Leader</translation>
     </message>
@@ -37413,14 +37333,6 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>state unknown</source>
         <translation>Zustand unbekannt</translation>
-    </message>
-    <message>
-        <source>WAL archive</source>
-        <translation>WAL-Archiv</translation>
-    </message>
-    <message>
-        <source>out of rotation; amber: over a limit</source>
-        <translation>nicht in Verteilung; gelb: über Limit</translation>
     </message>
     <message>
         <source>out: %1</source>
@@ -37898,10 +37810,6 @@ Nicht enthalten: %2.</translation>
         <translation>Bearbeiten…</translation>
     </message>
     <message>
-        <source>Remove</source>
-        <translation>Entfernen</translation>
-    </message>
-    <message>
         <source>Connect…</source>
         <translation>Verbinden…</translation>
     </message>
@@ -38045,6 +37953,10 @@ Nicht enthalten: %2.</translation>
         <source>only the old login works</source>
         <translation>nur das alte Login funktioniert</translation>
     </message>
+    <message>
+        <source>Remove access</source>
+        <translation>Zugriff entziehen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::UsersPage</name>
@@ -38121,10 +38033,6 @@ Nicht enthalten: %2.</translation>
         <translation>Aktualisieren</translation>
     </message>
     <message>
-        <source>Users</source>
-        <translation>Benutzer</translation>
-    </message>
-    <message>
         <source>Databases</source>
         <translation>Datenbanken</translation>
     </message>
@@ -38161,14 +38069,6 @@ Nicht enthalten: %2.</translation>
         <translation>Änderungen werden mit der nächsten Bereitstellung wirksam.</translation>
     </message>
     <message>
-        <source>Could not read %1: %2</source>
-        <translation>%1 konnte nicht gelesen werden: %2</translation>
-    </message>
-    <message>
-        <source>Sessions and privileges as of %1.</source>
-        <translation>Sitzungen und Privilegien, Stand %1.</translation>
-    </message>
-    <message>
         <source>Repair…</source>
         <translation>Reparieren…</translation>
     </message>
@@ -38183,6 +38083,64 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>The project&apos;s databases admit &amp;only their owners and users</source>
         <translation>Die Datenbanken des Projekts lassen &amp;nur ihre Eigentümer und Benutzer zu</translation>
+    </message>
+    <message>
+        <source>Can it connect?</source>
+        <translation>Ist die Verbindung möglich?</translation>
+    </message>
+    <message>
+        <source>Could not read %1</source>
+        <translation>%1 konnte nicht gelesen werden</translation>
+    </message>
+    <message numerus="yes">
+        <source>%n database(s)</source>
+        <translation>
+            <numerusform>%n Datenbank</numerusform>
+            <numerusform>%n Datenbanken</numerusform>
+        </translation>
+    </message>
+    <message>
+        <source>As of %1.</source>
+        <translation>Stand: %1.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::VacuumDialog</name>
+    <message>
+        <source>Vacuum</source>
+        <translation>Vacuum</translation>
+    </message>
+    <message>
+        <source>&amp;Start</source>
+        <translation>&amp;Starten</translation>
+    </message>
+    <message>
+        <source>Vacuum and analyze</source>
+        <translation>Vacuum und Analyze</translation>
+    </message>
+    <message>
+        <source>Vacuum, freeze and analyze</source>
+        <translation>Vacuum, Freeze und Analyze</translation>
+    </message>
+    <message>
+        <source>Analyze only</source>
+        <translation>Nur Analyze</translation>
+    </message>
+    <message>
+        <source>&amp;Action</source>
+        <translation>&amp;Aktion</translation>
+    </message>
+    <message>
+        <source>Database</source>
+        <translation>Datenbank</translation>
+    </message>
+    <message>
+        <source>Tables</source>
+        <translation>Tabellen</translation>
+    </message>
+    <message>
+        <source>All</source>
+        <translation>Alle</translation>
     </message>
 </context>
 <context>

@@ -240,16 +240,6 @@
     </message>
 </context>
 <context>
-    <name>howdah::ui::BackupView</name>
-    <message numerus="yes">
-        <source>Since %1, with %n gap(s) left by a restore</source>
-        <translation>
-            <numerusform>Since %1, with %n gap left by a restore</numerusform>
-            <numerusform>Since %1, with %n gaps left by restores</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::BackupsPage</name>
     <message numerus="yes">
         <source>Any time in the last %n day(s), but not before the first backup.</source>
@@ -307,6 +297,16 @@
         <translation>
             <numerusform>%n warning must be fixed or accepted.</numerusform>
             <numerusform>%n warnings must be fixed or accepted.</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::DetailsCard</name>
+    <message numerus="yes">
+        <source>%n check(s) passed</source>
+        <translation>
+            <numerusform>%n check passed</numerusform>
+            <numerusform>%n checks passed</numerusform>
         </translation>
     </message>
 </context>
@@ -392,16 +392,6 @@
     </message>
 </context>
 <context>
-    <name>howdah::ui::MainWindow</name>
-    <message numerus="yes">
-        <source>Compared with %n host(s)</source>
-        <translation>
-            <numerusform>Compared with %n host</numerusform>
-            <numerusform>Compared with %n hosts</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::MemberCard</name>
     <message numerus="yes">
         <source>%n session(s)</source>
@@ -431,17 +421,10 @@
 <context>
     <name>howdah::ui::ParametersPage</name>
     <message numerus="yes">
-        <source>based on %n checked host(s)</source>
+        <source>%n value(s) not in effect on the leader</source>
         <translation>
-            <numerusform>based on %n checked host</numerusform>
-            <numerusform>based on %n checked hosts</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>based on the smallest checked host (%1 of %n checked)</source>
-        <translation>
-            <numerusform>based on the smallest checked host (%1 of %n checked)</numerusform>
-            <numerusform>based on the smallest checked host (%1 of %n checked)</numerusform>
+            <numerusform>%n value is not in effect on the leader</numerusform>
+            <numerusform>%n values are not in effect on the leader</numerusform>
         </translation>
     </message>
 </context>
@@ -543,20 +526,6 @@
 <context>
     <name>howdah::ui::ReviewPage</name>
     <message numerus="yes">
-        <source>Deploy and erase %n disks</source>
-        <translation>
-            <numerusform>Deploy and erase %n disk</numerusform>
-            <numerusform>Deploy and erase %n disks</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
-        <source>%n more in the summary</source>
-        <translation>
-            <numerusform>%n more in the summary</numerusform>
-            <numerusform>%n more in the summary</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n step(s)</source>
         <translation>
             <numerusform>%n step</numerusform>
@@ -595,6 +564,16 @@
         <translation>
             <numerusform>%n character remaining</numerusform>
             <numerusform>%n characters remaining</numerusform>
+        </translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::UsersPage</name>
+    <message numerus="yes">
+        <source>%n database(s)</source>
+        <translation>
+            <numerusform>%n database</numerusform>
+            <numerusform>%n databases</numerusform>
         </translation>
     </message>
 </context>

@@ -1,5 +1,6 @@
 #include "tests/gallery/main_pages.h"
 
+#include "core/project/availability/expected_failover.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/monitor/history_sample.h"
@@ -22,6 +23,22 @@ namespace {
 
 using Visit = std::function<void(QWidget &, const QString &)>;
 
+Project galleryProject()
+{
+    Project project = sampleProject();
+    project.postgres.databases = {{"app", "app", project.postgres.extensions}};
+    applyPreset(FailoverPreset::Normal, project.patroni);
+    return project;
+}
+
+/// The cluster has had one leader, and archives its WAL.
+void calmDown(LiveSample &sample)
+{
+    for (const Host *member : sample.project.withRole(Role::Postgres))
+        sample.host(member->name).patroniHistory = QJsonArray();
+    sample.host("pg1").live->archivedAt = sample.when / 1000 - 14;
+}
+
 void visitWizard(QSize size, const Visit &visit)
 {
     RecentFixture fixture;
@@ -29,10 +46,10 @@ void visitWizard(QSize size, const Visit &visit)
     window.resize(size);
     window.show();
     visit(window, "start");
-    window.begin(sampleProject());
-    furnish(window.workspace(), sampleProject());
+    window.begin(galleryProject());
+    furnish(window.workspace(), galleryProject());
     answerAll(window.workspace());
-    window.workspace().comparison.show(comparedWith(window.workspace(), bareFacts(sampleProject())));
+    window.workspace().comparison.show(comparedWith(window.workspace(), bareFacts(galleryProject())));
     for (const auto &[step, name] : {std::pair{ui::Step::Hosts, "hosts"},
                                      {ui::Step::Disks, "disks"},
                                      {ui::Step::Postgres, "postgresql"},
@@ -43,20 +60,21 @@ void visitWizard(QSize size, const Visit &visit)
         window.goTo(step);
         visit(window, name);
     }
-    SampleRun run(sampleProject());
-    run.runSteps(14);
-    run.startNext();
-    window.workspace().deployment.replay(run.compared, run.events, {});
+    SampleRun run(galleryProject());
+    run.runSteps(static_cast<int>(run.compared->plan.steps.size()));
+    run.end(RunOutcome::Succeeded);
+    window.workspace().deployment.replay(run.compared, run.events, run.proven());
     window.goTo(ui::Step::Deploy);
     visit(window, "deploy");
 }
 
 void visitDailyPages(QSize size, const Visit &visit)
 {
-    Project project = sampleProject();
+    Project project = galleryProject();
     project.patroni.synchronousMode = SynchronousMode::On;
     project.postgres.users = {{.name = "bi", .access = {{"app", "read-only"}}}};
-    const ScriptedCluster cluster(project);
+    ScriptedCluster cluster(project);
+    calmDown(cluster.sample);
     table_sample::expectReading(cluster, true);
     static_cast<void>(keepSampleHistory(project));
     RecentFixture fixture;

@@ -4,6 +4,7 @@
 #include "ui/document/field_bindings.h"
 #include "ui/widgets/data_role.h"
 #include "ui/widgets/state.h"
+#include "ui/widgets/text.h"
 
 #include <algorithm>
 #include <utility>
@@ -41,6 +42,12 @@ QVariant DatabaseModel::data(const QModelIndex &index, int role) const
 {
     if (!index.isValid())
         return {};
+    if (index.column() == Size) {
+        const auto row = static_cast<std::size_t>(index.row());
+        const auto size =
+            sizes_.constFind((isInProject(index.row()) ? shown_[row] : others_[row - shown_.size()]).name);
+        return role == Qt::DisplayRole && size != sizes_.cend() ? sizeText(*size) : QVariant();
+    }
     if (!isInProject(index.row()))
         return otherData(index, role);
     const Database &database = shown_[static_cast<std::size_t>(index.row())];
@@ -76,7 +83,7 @@ QVariant DatabaseModel::otherData(const QModelIndex &index, int role) const
     const Database &database = others_[static_cast<std::size_t>(index.row()) - shown_.size()];
     if (role == MutedRole)
         return true;
-    const QStringList cells{database.name, database.owner, QStringLiteral("–"), tr("not in the project")};
+    const QStringList cells{database.name, database.owner, QStringLiteral("–"), {}, tr("not in the project")};
     return role == Qt::DisplayRole ? cells.value(index.column()) : QVariant();
 }
 
@@ -86,7 +93,7 @@ QString DatabaseModel::statusText(const Database &database) const
         return {};
     const QString owner = owners_->value(database.name);
     return owner.isEmpty()              ? tr("not in the cluster")
-           : owner == ownerOf(database) ? tr("exists")
+           : owner == ownerOf(database) ? QString()
                                         : tr("belongs to %1").arg(owner);
 }
 
@@ -123,6 +130,7 @@ QVariant DatabaseModel::headerData(int section, Qt::Orientation orientation, int
     case Name: return tr("Database");
     case Owner: return tr("Owner");
     case Extensions: return tr("Extensions");
+    case Size: return tr("Size");
     case Status: return tr("Status");
     default: return {};
     }
@@ -133,7 +141,7 @@ Qt::ItemFlags DatabaseModel::flags(const QModelIndex &index) const
     if (!index.isValid())
         return Qt::NoItemFlags;
     const Qt::ItemFlags fixed = QAbstractTableModel::flags(index) | Qt::ItemNeverHasChildren;
-    if (!isInProject(index.row()) || index.column() == Status)
+    if (!isInProject(index.row()) || index.column() >= Size)
         return fixed;
     // A deployment neither renames a database nor changes its owner.
     const Database &database = shown_[static_cast<std::size_t>(index.row())];
@@ -145,6 +153,12 @@ void DatabaseModel::setCluster(const std::optional<QMap<QString, QString>> &owne
 {
     if (std::exchange(owners_, owners) != owners)
         follow();
+}
+
+void DatabaseModel::setSizes(const QMap<QString, qint64> &sizes)
+{
+    if (std::exchange(sizes_, sizes) != sizes && rowCount() > 0)
+        Q_EMIT dataChanged(index(0, Size), index(rowCount() - 1, Size));
 }
 
 int DatabaseModel::add()

@@ -11,7 +11,7 @@ class DatabaseModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Name, Owner, Extensions, Status, ColumnCount };
+    enum Column { Name, Owner, Extensions, Size, Status, ColumnCount };
 
     explicit DatabaseModel(ProjectDocument &document, QObject *parent = nullptr);
 
@@ -27,6 +27,7 @@ public:
     void remove(int row);
     /// The owners of the cluster's databases, by name; absent = unknown.
     void setCluster(const std::optional<QMap<QString, QString>> &owners);
+    void setSizes(const QMap<QString, qint64> &sizes);
     [[nodiscard]] bool isInProject(int row) const { return row >= 0 && row < std::ssize(shown_); }
 
 private:
@@ -38,6 +39,7 @@ private:
     ProjectDocument &document_;
     std::vector<Database> shown_;
     std::optional<QMap<QString, QString>> owners_;
+    QMap<QString, qint64> sizes_;
     std::vector<Database> others_;  ///< not in the project
     std::vector<Finding> findings_; ///< of postgres.databases alone
 };

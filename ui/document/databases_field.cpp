@@ -22,7 +22,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
       adopt_(new QPushButton(tr("Add to the project")))
 {
     table_->setModel(model_);
-    table_->hideColumn(DatabaseModel::Status);
+    setCluster(std::nullopt, {});
     adopt_->setObjectName(QStringLiteral("adoptDatabase"));
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Databases"));
@@ -86,10 +86,12 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     fit();
 }
 
-void DatabasesField::setCluster(const std::optional<QMap<QString, QString>> &owners)
+void DatabasesField::setCluster(const std::optional<QMap<QString, QString>> &owners, const QMap<QString, qint64> &sizes)
 {
     model_->setCluster(owners);
-    table_->setColumnHidden(DatabaseModel::Status, !owners);
+    model_->setSizes(sizes);
+    for (const int column : {DatabaseModel::Size, DatabaseModel::Status})
+        table_->setColumnHidden(column, !owners);
     remove_->setText(owners ? tr("Stop managing") : tr("&Remove"));
 }
 

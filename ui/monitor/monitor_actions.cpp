@@ -27,11 +27,11 @@
 #include "ui/monitor/scaling/new_host_dialog.h"
 #include "ui/monitor/upgrade/upgrade_dialog.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/text.h"
 
 #include <QClipboard>
 #include <QGuiApplication>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QToolBar>
 
@@ -138,7 +138,7 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         open(dialog);
         dialog->look();
     });
-    charts = make(QStringLiteral("speedometer"), tr("C&harts"), [this] { Q_EMIT chartsRequested(); });
+    charts = make(QStringLiteral("speedometer"), tr("Charts"), [this] { Q_EMIT chartsRequested(); });
     for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs, report, parameters, users, operations})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
@@ -155,34 +155,21 @@ QAction *MonitorActions::make(const QString &icon, const QString &text, const st
     return action;
 }
 
-QList<QAction *> MonitorActions::fill(QToolBar *bar)
+void MonitorActions::fill(QToolBar *bar)
 {
-    const auto group = [&](QLabel *label) {
-        label->setContentsMargins(10, 0, 4, 0);
-        return bar->addWidget(label);
-    };
-    QAction *cluster = group(mutedLabel(tr("Cluster")));
-    bar->addActions({switchover, cancelSwitchover, failover, pause, addReplica});
+    bar->addActions({switchover, cancelSwitchover, failover, pause, backUp, operations});
     bar->addSeparator();
-    memberTitle_ = mutedLabel(tr("Member"));
-    group(memberTitle_);
+    memberTitle_ = boldLabel(); // last, so that a longer name moves no other button
+    memberTitle_->setContentsMargins(10, 0, 4, 0);
+    bar->addWidget(memberTitle_);
     bar->addActions({restart, cancelRestart, reinitialize});
-    bar->addSeparator();
-    QAction *backups = group(mutedLabel(tr("Backups")));
-    bar->addAction(backUp);
-    bar->addSeparator();
-    bar->addAction(operations);
-    return {cluster, backups};
 }
 
 void MonitorActions::setMember(const QString &host)
 {
     member_ = host;
     if (memberTitle_ != nullptr)
-        memberTitle_->setText(
-            host.isEmpty()
-                ? tr("Member")
-                : tr("Member %1").arg(QFontMetrics(memberTitle_->font()).elidedText(host, Qt::ElideMiddle, 120)));
+        memberTitle_->setText(memberTitle_->fontMetrics().elidedText(host, Qt::ElideMiddle, 120));
     update();
 }
 
@@ -468,12 +455,9 @@ void MonitorActions::openShell(QStringList (*commandFor)(const Project &, const 
     const QStringList command = commandFor(project, *host, workspace_.access().knownHostsFile);
     if (openTerminal(command))
         return;
-    auto *box = new QMessageBox(QMessageBox::Information, tr("SSH terminal"),
-                                tr("No terminal emulator was found on this computer."), QMessageBox::Close, window_);
-    box->setInformativeText(tr("To connect to %1, run:\n%2").arg(host->name, typed(command)));
-    box->setTextInteractionFlags(Qt::TextSelectableByMouse | Qt::TextSelectableByKeyboard);
-    box->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *copy = box->addButton(tr("Cop&y command"), QMessageBox::ActionRole);
+    auto *box = new Confirmation(tr("SSH terminal"), tr("No terminal emulator was found on this computer."),
+                                 tr("To connect to %1, run:\n%2").arg(host->name, typed(command)), window_);
+    QPushButton *copy = box->addAnswer(tr("Cop&y command"));
     connect(copy, &QPushButton::clicked, this, [command] { QGuiApplication::clipboard()->setText(typed(command)); });
     box->open();
 }

@@ -59,8 +59,7 @@ public:
     QAction *terminal; ///< changes nothing by itself
     QAction *psql;     ///< likewise
 
-    /// In named groups; returns the names that may give way where there is no room. The member's stays: it says on whom.
-    QList<QAction *> fill(QToolBar *bar);
+    void fill(QToolBar *bar);
     void setMember(const QString &host);
     void setReadOnly(bool readOnly);
     /// While nobody watches, what is known of the cluster is of the past, and nothing can be asked for.

@@ -17,10 +17,7 @@
 #include "ui/run/operations_panel.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/panes.h"
-#include "ui/widgets/text.h"
-#include "ui/widgets/tool_bar_room.h"
 
-#include <QLabel>
 #include <QLayout>
 #include <QResizeEvent>
 #include <QSplitter>
@@ -50,7 +47,6 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       banner_(new MonitorBanner),
       news_(new NewsBar(workspace.monitor)),
       switch_(new ViewSwitch),
-      updated_(mutedLabel()),
       splitter_(new QSplitter(Qt::Horizontal)),
       upright_(new QSplitter(Qt::Vertical)),
       views_(new QStackedWidget),
@@ -109,13 +105,8 @@ void MonitorPage::makeBar()
     bar_->setToolButtonStyle(Qt::ToolButtonTextBesideIcon);
     bar_->setIconSize({16, 16});
     bar_->layout()->setSpacing(4);
-    const QList<QAction *> names = actions_->fill(bar_);
-    auto *spacer = new QWidget;
-    spacer->setSizePolicy(QSizePolicy::Expanding, QSizePolicy::Preferred);
-    spacer->setFixedHeight(36);
-    bar_->addWidget(spacer);
-    givingWay_ = {names, {bar_->addWidget(updated_)}};
-    updated_->setContentsMargins(8, 0, 12, 0);
+    bar_->setContentsMargins(10, 3, 10, 3);
+    actions_->fill(bar_);
     if (auto *more = bar_->findChild<QToolButton *>(QStringLiteral("qt_toolbar_ext_button"))) {
         more->setToolTip(tr("More actions"));
         more->setAccessibleName(more->toolTip());
@@ -158,7 +149,6 @@ void MonitorPage::resizeEvent(QResizeEvent *event)
 
 void MonitorPage::arrange()
 {
-    makeRoom(*bar_, givingWay_, width());
     placeOperations();
     const bool wide = width() >= roomForInspector + (hasPooler(workspace_.monitor.project()) ? poolerColumnWidth : 0);
     switch_->setViewVisible(Details, !wide);

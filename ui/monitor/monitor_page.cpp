@@ -16,7 +16,6 @@
 #include "ui/monitor/topology/topology_view.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/run/operations_panel.h"
-#include "ui/widgets/tool_bar_room.h"
 
 #include <QApplication>
 #include <QClipboard>
@@ -221,7 +220,7 @@ void MonitorPage::refresh()
     if (!workspace_.hasServed())
         doubtDeployment(picture_);
     news_->refresh(!picture_.news.event.isEmpty());
-    banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt(), !news_->isHidden());
+    banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt());
     graph_->setPicture(picture_);
     etcd_->setEtcd(picture_.etcd);
     model_->setPicture(picture_);
@@ -240,13 +239,12 @@ void MonitorPage::refresh()
         if (picture_.members.size() > readableGraph)
             showView(Table);
     }
-    const auto hosts = static_cast<int>(monitor.project().hosts.size());
-    updated_->setText(tr("%1 of %2 hosts responding").arg(monitor.answering()).arg(hosts));
-    makeRoom(*bar_, givingWay_, width());
 
     const State state = picture_.state();
     const QString text = picture_.verdict();
     if (!stopped_ && (state != state_ || text != stateText_)) {
+        if (state == State::Problem && state_ != State::Problem)
+            operations_->hideSuccess();
         state_ = state;
         stateText_ = text;
         if (state == State::Problem || state == State::Warning)

@@ -89,11 +89,9 @@ private:
     QString projectId_; ///< whose the open windows are
     MonitorActions *actions_;
     QToolBar *bar_;
-    QList<QList<QAction *>> givingWay_; ///< of the bar, where it is narrow
     MonitorBanner *banner_;
     NewsBar *news_;
     ViewSwitch *switch_;
-    QLabel *updated_;
     QSplitter *splitter_;
     QSplitter *upright_;
     QStackedWidget *views_;

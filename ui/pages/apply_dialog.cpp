@@ -34,9 +34,10 @@ std::optional<Error> refusalOfGate(const DeployGate &gate)
 
 } // namespace
 
-ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
-    : WorkflowDialog(workspace, {tr("Apply changes"), QStringLiteral("deploy.md"), tr("&Apply")}, Source::Hosts,
-                     parent),
+ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent, bool isReviewed)
+    : WorkflowDialog(workspace, {isReviewed ? tr("Deploy") : tr("Apply changes"), QStringLiteral("deploy.md"), {}},
+                     Source::Hosts, parent),
+      isReviewed_(isReviewed),
       restart_(new QCheckBox),
       accept_(new QPushButton(tr("Accept the &warnings")))
 {
@@ -48,10 +49,12 @@ ApplyDialog::ApplyDialog(Workspace &workspace, QWidget *parent)
     inputs()->addRow(new VaultCard(workspace.vault, workspace.document.project().cluster));
     addConfirmation(restart_);
     addConfirmation(accept_);
-    connect(addButton(tr("Open Re&view")), &QPushButton::clicked, this, [this] {
-        WorkflowDialog::reject(); // keeps the edit
-        Q_EMIT reviewRequested();
-    });
+    if (!isReviewed) {
+        connect(addButton(tr("Open Re&view")), &QPushButton::clicked, this, [this] {
+            WorkflowDialog::reject(); // keeps the edit
+            Q_EMIT reviewRequested();
+        });
+    }
     connect(restart_, &QCheckBox::toggled, this, &ApplyDialog::refresh);
     connect(accept_, &QPushButton::clicked, this, [&workspace] {
         for (const GateItem &item : deployGate(workspace, QDateTime::currentDateTimeUtc()).items) {
@@ -144,7 +147,7 @@ void ApplyDialog::describe(OperationPreview &preview)
     } else if (!preview.refusal && !preview.forecast) {
         preview.refusal = refusalOfGate(gate);
     }
-    if (!summary_.disks.empty() && !preview.refusal)
+    if (!isReviewed_ && !summary_.disks.empty() && !preview.refusal)
         preview.refusal = Error{ErrorKind::Blocked,
                                 tr("The project has other changes, which format disks"),
                                 tr("Click “Open Review” to see the disks and to deploy."),
@@ -156,7 +159,12 @@ void ApplyDialog::describe(OperationPreview &preview)
     accept_->setVisible(preview.forecast && std::ranges::any_of(gate.items, awaitsAcceptance));
     restart_->setVisible(preview.forecast && !summary_.awaitRestart.isEmpty());
     restart_->setText(tr("&Restart the members afterward, one at a time"));
-    actionButton()->setText(restarts() ? tr("&Apply and restart") : tr("&Apply"));
+    if (!isReviewed_)
+        actionButton()->setText(restarts() ? tr("&Apply and restart") : tr("&Apply"));
+    else if (gate.losses > 0)
+        actionButton()->setText(tr("Deploy and accept the loss"));
+    else
+        actionButton()->setText(restarts() ? tr("Deploy and &restart") : tr("Deplo&y now"));
 }
 
 void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate) const
@@ -164,7 +172,8 @@ void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate
     if (!preview.forecast || !shown_)
         return;
     OperationForecast &forecast = *preview.forecast;
-    forecast.danger = std::max(1, forecast.danger);
+    forecast.danger = isReviewed_ ? forecast.danger : std::max(1, forecast.danger);
+    forecast.peril = {shown_->project.cluster, shown_->plan.losses()};
     QStringList downtime = summary_.interrupts ? summary_.downtime : QStringList();
     if (restarts())
         downtime << writesStopDuringRestart(clusterStatus(shown_->project, shown_->facts));
@@ -182,9 +191,11 @@ void ApplyDialog::describePlan(OperationPreview &preview, const DeployGate &gate
     QStringList restarted = summary_.restarts;
     if (restarts())
         restarted << tr("PostgreSQL on every member that requires it, one at a time");
-    preview.facts = {{tr("Changes"), summary_.changes.join(u'\n')},
+    preview.facts = {{tr("Changes"), summary_.changes.isEmpty() ? summary_.headline : summary_.changes.join(u'\n')},
                      {tr("New access"), newAccessLines(summary_).join(u'\n')},
                      {tr("Restarts"), restarted.join(u'\n')}};
+    if (!summary_.disks.empty())
+        preview.facts.push_back({tr("Disks to format"), diskLines(summary_.disks).join(u'\n')});
     if (!revert_)
         return;
     preview.facts.push_back({tr("Also deployed"), changeLines(revert_->keptEdits).join(u'\n')});

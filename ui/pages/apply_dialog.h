@@ -10,12 +10,13 @@ namespace howdah::ui {
 
 struct DeployGate;
 
-/// A short Review of the changes to a running cluster. It shows the window's comparison, under the same conditions as the Review page.
+/// The preview and confirmation of every deployment. It shows the window's comparison, under the same conditions as the Review page.
 class ApplyDialog final : public WorkflowDialog {
     Q_OBJECT
 
 public:
-    explicit ApplyDialog(Workspace &workspace, QWidget *parent = nullptr);
+    /// `isReviewed`: the user comes from the Review page. Only then can the deployment format disks.
+    explicit ApplyDialog(Workspace &workspace, QWidget *parent = nullptr, bool isReviewed = false);
 
     void replan() override;
     void reject() override;
@@ -37,6 +38,7 @@ private:
     [[nodiscard]] const Project &project() const override { return workspace().document.project(); }
     [[nodiscard]] bool restarts() const;
 
+    const bool isReviewed_;
     std::shared_ptr<const ComparedPlan> shown_;
     PlanSummary summary_; ///< of shown_
     bool isDue_ = false;  ///< a comparison has to wait for the secret store or for another one

@@ -2,6 +2,7 @@
 
 #include "core/base/moment.h"
 #include "ui/run/past_run.h"
+#include "ui/run/run_text.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/glyph.h"
 #include "ui/widgets/panes.h"
@@ -31,6 +32,13 @@ State stateOfRun(const Run &run)
         return State::Ok;
     const ErrorKind kind = end->error->kind;
     return kind == ErrorKind::Cancelled || kind == ErrorKind::NotConverged ? State::Warning : State::Problem;
+}
+
+/// The time that Events shows too.
+QDateTime beginningOf(const Run *run, const RunLogFile &file)
+{
+    const std::optional<JournalEntry> event = run != nullptr ? run->end().value_or(RunEnd()).event : std::nullopt;
+    return event ? event->from : file.began;
 }
 
 /// A run learns the name of its run log at its end.
@@ -68,23 +76,21 @@ OperationsPanel::OperationsPanel(Workspace &workspace, QWidget *parent)
     for (QWidget *button : std::initializer_list<QWidget *>{runLog_, logs_, close})
         view_->head()->addWidget(button);
     view_->setLogsVisible(false);
+    view_->setBrief();
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 6, 12, 8);
     layout->addWidget(view_);
     runLog_->hide();
     hide();
 
-    const auto closePanel = [this] {
-        hide();
-        logs_->setChecked(false);
-        Q_EMIT shapeChanged();
-    };
-    connect(close, &QToolButton::clicked, this, closePanel);
-    connect(&workspace, &Workspace::wasReset, this, [this, closePanel] {
+    connect(close, &QToolButton::clicked, this, &OperationsPanel::closePanel);
+    connect(&workspace, &Workspace::wasReset, this, [this] {
         files_.clear();
         fill();
         closePanel();
     });
+    // Queued: others add a follow-up to the run when it has finished.
+    connect(view_, &RunView::finished, this, &OperationsPanel::closeAfterSuccess, Qt::QueuedConnection);
     connect(logs_, &QPushButton::toggled, this, [this](bool isOn) {
         view_->setLogsVisible(isOn);
         runLog_->setVisible(isOn);
@@ -99,6 +105,33 @@ OperationsPanel::OperationsPanel(Workspace &workspace, QWidget *parent)
     connect(&workspace.operations, &Operations::changed, this, &OperationsPanel::fill);
     connect(&workspace.deployment, &Run::started, this, &OperationsPanel::fill);
     connect(&workspace.deployment, &Run::finished, this, &OperationsPanel::fill);
+}
+
+void OperationsPanel::closePanel()
+{
+    hide();
+    logs_->setChecked(false);
+    Q_EMIT shapeChanged();
+}
+
+void OperationsPanel::closeAfterSuccess()
+{
+    const Run *run = view_->run();
+    const QString line = run != nullptr && run != &past_ ? successLine(*run) : QString();
+    if (line.isEmpty() || showsLogs())
+        return;
+    Q_EMIT succeeded(line);
+    if (workspace_.deployment.isRunning() || !workspace_.operations.titles().isEmpty())
+        open();
+    else
+        closePanel();
+}
+
+void OperationsPanel::hideSuccess()
+{
+    if (const Run *run = view_->run();
+        run != nullptr && !showsLogs() && !showsSnippets() && !run->followUp() && stateOfRun(*run) == State::Ok)
+        closePanel();
 }
 
 bool OperationsPanel::showsLogs() const
@@ -175,7 +208,7 @@ void OperationsPanel::fill()
                          QStringLiteral("%1 · %2").arg(
                              entry.run ? entry.run->title()
                                        : titleOf(entry.file, eventOf(entry.file, workspace_.monitor.log().entries())),
-                             clockText(entry.file.began, QDateTime::currentDateTimeUtc())));
+                             clockText(beginningOf(entry.run, entry.file), QDateTime::currentDateTimeUtc())));
     }
     choice_->setCurrentIndex(entries_.empty() ? -1 : current);
     showChosen();

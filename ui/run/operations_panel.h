@@ -19,12 +19,15 @@ public:
 
     /// Null = the newest that is running, otherwise the newest.
     void open(Run *run = nullptr);
+    /// Closes the panel if it shows only a success, which must not stand beside a newer problem.
+    void hideSuccess();
     [[nodiscard]] bool showsLogs() const;
     [[nodiscard]] bool showsSnippets() const;
     [[nodiscard]] RunView *view() const { return view_; }
 
 Q_SIGNALS:
-    void shapeChanged(); ///< it or its logs were opened or closed, or it shows another run
+    void succeeded(const QString &line); ///< the panel has closed, or shows the next run
+    void shapeChanged();                 ///< it or its logs were opened or closed, or it shows another run
 
 private:
     struct Entry {
@@ -34,6 +37,8 @@ private:
     };
 
     [[nodiscard]] static std::vector<Entry> recentRunLogs(const QString &cluster);
+    void closePanel();
+    void closeAfterSuccess();
     void fill();
     void showChosen();
 

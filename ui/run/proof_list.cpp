@@ -63,8 +63,7 @@ void addBackups(std::vector<ProofLine> &lines, const Project &project, const Clu
     if (status.archivedTo.isEmpty())
         lines.push_back({State::Warning, Words::tr("No WAL has been archived yet"), {}});
     else
-        lines.push_back({State::Ok, Words::tr("WAL archiving is working"),
-                         Words::tr("%1 to %2").arg(status.archivedFrom, status.archivedTo)});
+        lines.push_back({State::Ok, Words::tr("WAL archiving is working"), {}});
     if (status.backups.empty()) {
         lines.push_back({State::Warning, Words::tr("No backup has been taken yet"), {}});
         return;

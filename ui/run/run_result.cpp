@@ -112,7 +112,7 @@ void RunResult::showEnd(const Run &run, const RunEnd &end, const RunTimeline &ti
     const bool isDeployment = &run == &workspace_.deployment;
     result_->clearButtons();
     if (end.isProven()) {
-        showVerified(project, end);
+        showVerified(run, end);
     } else if (end.hasSucceeded() && !end.problems.empty()) {
         show(Tone::Warn, tr("All steps succeeded, but %1 is not healthy").arg(project.cluster),
              joinAdvice({problemLines(end.problems), end.problems.front().next, end.nextStep, detailAdvice(end)},
@@ -159,20 +159,22 @@ void RunResult::showStopped(const Run &run, const RunEnd &end, const RunTimeline
     offerResume(tr("Resume"));
 }
 
-void RunResult::showVerified(const Project &project, const RunEnd &end)
+void RunResult::showVerified(const Run &run, const RunEnd &end)
 {
-    result_->setResult(Tone::Ok, tr("%1 is running and verified").arg(project.cluster),
+    const Project &project = run.compared()->project;
+    result_->setResult(Tone::Ok,
+                       offersMonitor_ ? tr("%1 is running and verified").arg(project.cluster) : changeText(run),
                        withTaskNames(joinAdvice({end.nextStep, detailAdvice(end)}, u'\n')), proofLines(project, end));
-    if (offersMonitor_) {
-        QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
-        offerTask(*monitor, {TaskId::Status});
-        monitor->setDefault(true);
-    }
+    result_->show();
+    if (!offersMonitor_)
+        return;
+    QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
+    offerTask(*monitor, {TaskId::Status});
+    monitor->setDefault(true);
     connect(result_->addButton(tr("Connect…")), &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this))->open(); });
     connect(result_->addButton(tr("Save recovery kit…")), &QPushButton::clicked, this, &RunResult::kitRequested);
     offerReport();
-    result_->show();
 }
 
 void RunResult::showUnverified(const Project &project, const RunEnd &end)

@@ -34,7 +34,7 @@ private:
     void showFailures(const Run &run, std::vector<Failure> failures);
     void showEnd(const Run &run, const RunEnd &end, const RunTimeline &timeline);
     void showStopped(const Run &run, const RunEnd &end, const RunTimeline &timeline);
-    void showVerified(const Project &project, const RunEnd &end);
+    void showVerified(const Run &run, const RunEnd &end);
     void showUnverified(const Project &project, const RunEnd &end);
     void show(Tone tone, const QString &headline, const Advice &detail);
     void offerResume(const QString &text);

@@ -1,6 +1,8 @@
 #include "ui/run/run_text.h"
 
+#include "core/plan/summary/plan_summary.h"
 #include "ui/document/sentence.h"
+#include "ui/document/tasks.h"
 
 #include <QCoreApplication>
 
@@ -62,6 +64,29 @@ QString progressText(const Run &run, const RunTimeline &timeline)
         parts << activityText(run, timeline, counts);
     parts.removeAll(QString());
     return parts.join(QStringLiteral(". "));
+}
+
+QString changeText(const Run &run)
+{
+    constexpr qsizetype named = 2;
+    const ComparedPlan &compared = *run.compared();
+    const QStringList changes = summarizePlan(compared.project, compared.facts, compared.plan).changes;
+    if (changes.isEmpty() || !run.info().title.isEmpty())
+        return RunWords::tr("%1: done and verified").arg(run.title());
+    return RunWords::tr("Applied: %1")
+        .arg(changes.mid(0, named).join(u"; ") + (changes.size() > named ? QStringLiteral("; …") : QString()));
+}
+
+QString successLine(const Run &run)
+{
+    const std::optional<RunEnd> &end = run.end();
+    if (!end || end->error || run.followUp() || !end->details.isEmpty() || !end->nextStep.isEmpty()
+        || !end->runLogError.isEmpty())
+        return {};
+    if (end->isProven())
+        return changeText(run);
+    return end->hasSucceeded() && end->problems.empty() ? sentence(run.compared()->project, withTaskNames(end->summary))
+                                                        : QString();
 }
 
 QString remainingText(const RunTimeline &timeline)

@@ -17,5 +17,9 @@ struct StepCounts {
 [[nodiscard]] QString progressText(const Run &run, const RunTimeline &timeline);
 /// A line for each host: how many steps remain, and which one is interrupted.
 [[nodiscard]] QString remainingText(const RunTimeline &timeline);
+/// What a verified deployment to a running cluster has changed, in one line.
+[[nodiscard]] QString changeText(const Run &run);
+/// The result of a run in one line; "" = it has not succeeded, or has more to say.
+[[nodiscard]] QString successLine(const Run &run);
 
 } // namespace howdah::ui

@@ -6,8 +6,8 @@
 #include "ui/run/log_lines.h"
 #include "ui/run/run_text.h"
 #include "ui/run/step_bar.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/fitted_scroll_area.h"
-#include "ui/widgets/inline_question.h"
 #include "ui/widgets/text.h"
 
 #include <QProgressBar>
@@ -26,7 +26,6 @@ RunView::RunView(Workspace &workspace, QWidget *parent)
       stop_(new QPushButton(tr("Stop…"))),
       bar_(new StepBar),
       transfer_(new QProgressBar),
-      stopQuestion_(new InlineQuestion(Tone::Warn)),
       result_(new RunResult(workspace)),
       lanes_(new LaneView(timeline_)),
       logs_(new LogArea)
@@ -44,7 +43,6 @@ RunView::RunView(Workspace &workspace, QWidget *parent)
     auto *column = new QVBoxLayout(content);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(8);
-    column->addWidget(stopQuestion_);
     column->addWidget(result_);
     column->addWidget(lanes_);
     column->addStretch();
@@ -89,10 +87,10 @@ void RunView::setRun(Run *run)
         connect(run, &Run::noticeChanged, this, &RunView::refreshHead);
         connect(run, &Run::followUpChanged, this, &RunView::refresh);
         connect(run, &Run::finished, this, [this] {
-            stopQuestion_->hide();
             transfer_->hide();
             refresh();
             overview_->verticalScrollBar()->setValue(0);
+            Q_EMIT finished();
         });
     }
     begin();
@@ -103,20 +101,20 @@ void RunView::begin()
     const std::shared_ptr<const ComparedPlan> compared = run_ ? run_->compared() : nullptr;
     failures_.clear();
     result_->reset();
-    for (QWidget *widget : std::initializer_list<QWidget *>{stopQuestion_, transfer_, stop_})
+    for (QWidget *widget : std::initializer_list<QWidget *>{transfer_, stop_})
         widget->hide();
     progress_->clear();
     clock_->clear();
     bar_->setVisible(compared != nullptr);
     timeline_ = compared ? RunTimeline(compared->project, compared->plan) : RunTimeline();
-    if (run_ != &workspace_.deployment)
+    if (isBrief_)
         timeline_.dropIdleLanes();
     left_ = compared ? TimeLeft(compared->plan) : TimeLeft();
-    lanes_->setVisible(!timeline_.lanes().empty());
     QStringList hosts;
     for (const Lane &lane : timeline_.lanes())
         hosts << lane.host;
     logs_->setHosts(hosts);
+    lanes_->hide();
     if (!compared)
         return;
     history_.read(compared->project.cluster);
@@ -154,6 +152,7 @@ void RunView::refresh()
 {
     if (run_ && run_->compared())
         result_->setRun(*run_, timeline_, failures_);
+    lanes_->setVisible(!timeline_.lanes().empty() && !(isBrief_ && logs_->isHidden() && run_ && run_->end()));
     refreshHead();
 }
 
@@ -166,7 +165,7 @@ void RunView::refreshHead()
     if (!run_ || !run_->compared())
         return;
     stop_->setVisible(!run_->end());
-    stop_->setEnabled(!run_->isStopping() && stopQuestion_->isHidden());
+    stop_->setEnabled(!run_->isStopping());
     progress_->setText(run_ == &workspace_.deployment && workspace_.comparison.isRunning()
                            ? tr("Comparing the hosts again…")
                            : progressText(*run_, timeline_));
@@ -196,6 +195,7 @@ QString RunView::clockText(qint64 now) const
 void RunView::setLogsVisible(bool visible)
 {
     logs_->setVisible(visible);
+    refresh();
     shareHeight();
 }
 
@@ -223,28 +223,17 @@ void RunView::showStep(const QString &host, const QString &step)
 
 void RunView::askToStop()
 {
-    stopQuestion_->setHeadline(tr("Stop this run?"));
-    stopQuestion_->setDetail(run_ == &workspace_.deployment
-                                 ? remainingText(timeline_) + u'\n' + tr("Completed steps are not rolled back.")
-                                 : tr("Steps that cannot be interrupted are finished first. What was already requested "
-                                      "from the cluster continues there."));
-    stopQuestion_->clearButtons();
-    QPushButton *keep = stopQuestion_->addButton(tr("Keep running"));
-    keep->setDefault(true);
-    QPushButton *stop = stopQuestion_->addButton(tr("Stop"));
-    connect(keep, &QPushButton::clicked, this, [this] {
-        stopQuestion_->hide();
-        refreshHead();
-        stop_->setFocus();
-    });
-    connect(stop, &QPushButton::clicked, this, [this] {
-        stopQuestion_->hide();
-        run_->requestStop();
-    });
-    stopQuestion_->show();
-    overview_->verticalScrollBar()->setValue(0);
-    keep->setFocus();
-    refreshHead();
+    auto *question =
+        new Confirmation(run_->title(), tr("Stop this run?"),
+                         run_ == &workspace_.deployment
+                             ? remainingText(timeline_) + u'\n' + tr("Completed steps are not rolled back.")
+                             : tr("Steps that cannot be interrupted are finished first. What was already requested "
+                                  "from the cluster continues there."),
+                         this);
+    question->button(QMessageBox::Cancel)->setText(tr("Keep running"));
+    connect(question->addAnswer(tr("Stop")), &QPushButton::clicked, run_, &Run::requestStop);
+    connect(run_, &Run::finished, question, &QWidget::close);
+    question->open();
 }
 
 } // namespace howdah::ui

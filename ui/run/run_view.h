@@ -13,7 +13,6 @@ class QScrollArea;
 
 namespace howdah::ui {
 
-class InlineQuestion;
 class LaneView;
 class LogArea;
 class StepBar;
@@ -33,9 +32,12 @@ public:
     [[nodiscard]] RunResult *result() const { return result_; }
     [[nodiscard]] LogArea *logs() const { return logs_; }
     void setLogsVisible(bool visible);
+    /// For a low panel: only the hosts that have steps, and no timeline beside a result unless the logs are shown.
+    void setBrief() { isBrief_ = true; }
 
 Q_SIGNALS:
     void logsRequested(); ///< while they are hidden
+    void finished();      ///< the run that is shown
 
 protected:
     void resizeEvent(QResizeEvent *event) override;
@@ -52,6 +54,7 @@ private:
 
     Workspace &workspace_;
     QPointer<Run> run_;
+    bool isBrief_ = false;
     TimeLeft left_;
     RunHistory history_;
     RunTimeline timeline_;
@@ -63,7 +66,6 @@ private:
     QPushButton *stop_;
     StepBar *bar_;
     QProgressBar *transfer_;
-    InlineQuestion *stopQuestion_;
     RunResult *result_;
     LaneView *lanes_;
     QScrollArea *overview_ = nullptr;

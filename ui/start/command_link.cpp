@@ -56,7 +56,10 @@ int CommandLink::heightForWidth(int width) const
 {
     const QFontMetrics small(captionFont());
     const int wrapped =
-        small.boundingRect(QRect(0, 0, width - textLeft - margin, 10000), Qt::TextWordWrap, description()).height();
+        description().isEmpty()
+            ? 0
+            : small.boundingRect(QRect(0, 0, width - textLeft - margin, 10000), Qt::TextWordWrap, description())
+                  .height();
     return std::max(picture, QFontMetrics(font()).height() + 1 + wrapped) + 2 * upper;
 }
 

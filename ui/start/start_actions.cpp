@@ -30,10 +30,9 @@ QFont largeFont()
 
 StartActions::StartActions(QWidget *parent)
     : QWidget(parent),
-      new_(new CommandLink(QStringLiteral("document-new"), tr("&New cluster…"),
-                           tr("Configure a cluster step by step. No host is changed until you click Deploy."))),
-      try_(new CommandLink(QStringLiteral("computer-laptop"), tr("Tr&y on this computer…"),
-                           tr("Run a small, disposable cluster in a local lab")))
+      new_(
+          new CommandLink(QStringLiteral("document-new"), tr("&New cluster…"), tr("No host changes until you deploy"))),
+      try_(new CommandLink(QStringLiteral("computer-laptop"), tr("Tr&y on this computer…"), tr("A disposable cluster")))
 {
     auto *names = new QVBoxLayout;
     names->setSpacing(0);
@@ -47,17 +46,15 @@ StartActions::StartActions(QWidget *parent)
     head->addWidget(new Emblem(42));
     head->addLayout(names, 1);
 
-    auto *open =
-        new CommandLink(QStringLiteral("document-open"), tr("&Open project…"), tr("A .howdah file on this computer"));
-    auto *import =
-        new CommandLink(QStringLiteral("document-import"), tr("&Import an inventory or patroni.yml…"),
-                        tr("From Ansible, Autobase or Pigsty. Review the result before a project is created."));
+    auto *open = new CommandLink(QStringLiteral("document-open"), tr("&Open project…"), QString());
+    auto *import = new CommandLink(QStringLiteral("document-import"), tr("&Import an inventory or patroni.yml…"),
+                                   tr("From Ansible, Autobase or Pigsty"));
     auto *connectTo = new CommandLink(QStringLiteral("network-connect"), tr("Connect to a r&unning cluster…"),
-                                      tr("Needs the address of one Patroni member. Opens read-only."));
-    auto *takeOver = new CommandLink(QStringLiteral("server-database"), tr("Adop&t a server…"),
-                                     tr("Keeps the existing data. Needs one PostgreSQL restart."));
+                                      tr("Any Patroni cluster, read-only"));
+    auto *takeOver =
+        new CommandLink(QStringLiteral("server-database"), tr("Adop&t a server…"), tr("Keeps its data; one restart"));
     auto *kit = new CommandLink(QStringLiteral("unlock"), tr("Open a recovery kit or rebui&ld…"),
-                                tr("Manage a cluster from this computer, or rebuild it from its backups"));
+                                tr("After losing this computer or the hosts"));
     new_->setShortcutText(QKeySequence(QKeySequence::New).toString(QKeySequence::NativeText));
     open->setShortcutText(QKeySequence(QKeySequence::Open).toString(QKeySequence::NativeText));
 
@@ -70,9 +67,7 @@ StartActions::StartActions(QWidget *parent)
     for (CommandLink *link : {new_, open, import, takeOver, connectTo, kit, try_})
         column->addWidget(link);
     column->addStretch(1);
-    QLabel *promise =
-        mutedLabel(tr("Projects are files on this computer. Secrets are stored in the keychain or an encrypted file. "
-                      "Howdah connects only to the hosts and repositories you specify. No telemetry."));
+    QLabel *promise = mutedLabel(tr("Projects stay on this computer. No telemetry."));
     promise->setWordWrap(true);
     promise->setContentsMargins(32, 0, 16, 12);
 

@@ -35,12 +35,7 @@ constexpr auto undoTime = std::chrono::seconds(10);
 
 QString standingNote(bool isKeptFresh)
 {
-    if (isKeptFresh)
-        return StartPage::tr("While this page is open, up to %1 previously contacted clusters are checked every "
-                             "minute. The checks are read-only.")
-            .arg(ProjectChecker::keptFresh);
-    return StartPage::tr(
-        "Showing the last known status. No host is contacted until you open a project or click “Check all now”.");
+    return isKeptFresh ? QString() : StartPage::tr("Showing the last known status.");
 }
 
 QStringList localFiles(const QMimeData *data)
@@ -161,6 +156,9 @@ QWidget *StartPage::makeList()
     resume_->setProperty("tone", QStringLiteral("primary"));
     resume_->setObjectName(QStringLiteral("resume"));
     note_->setWordWrap(true);
+    fresh_->setToolTip(tr("While this page is open, up to %1 previously contacted clusters are checked every "
+                          "minute. The checks are read-only.")
+                           .arg(ProjectChecker::keptFresh));
 
     auto *head = new QHBoxLayout;
     head->setSpacing(8);

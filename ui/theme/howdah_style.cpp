@@ -4,6 +4,7 @@
 #include "ui/theme/tokens.h"
 
 #include <QAbstractSpinBox>
+#include <QDialogButtonBox>
 #include <QLabel>
 #include <QLineEdit>
 #include <QPainter>
@@ -395,6 +396,8 @@ int HowdahStyle::styleHint(StyleHint hint, const QStyleOption *option, const QWi
 {
     if (hint == SH_ItemView_ShowDecorationSelected)
         return 1;
+    if (hint == SH_DialogButtonLayout) // Cancel, then the action, as in the dialogs of operations
+        return QDialogButtonBox::GnomeLayout;
     if (hint == SH_DialogButtonBox_ButtonsHaveIcons)
         return 0;
     if (hint == SH_EtchDisabledText || hint == SH_DitherDisabledText)

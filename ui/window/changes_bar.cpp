@@ -35,19 +35,15 @@ ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       card_(new InlineQuestion(Tone::Accent)),
       apply_(card_->addButton(tr("Apply changes…"))),
-      review_(card_->addButton(tr("Review changes"))),
       discard_(card_->addButton(tr("Discard")))
 {
     card_->setButtonsInRow();
     apply_->setObjectName(QStringLiteral("apply"));
     apply_->setProperty("tone", QStringLiteral("primary"));
-    review_->setObjectName(QStringLiteral("review"));
     discard_->setObjectName(QStringLiteral("discard"));
     discard_->setToolTip(tr("Return the project to the last deployment. Edit > Undo brings the changes back."));
-    setInPlace(false);
     connect(discard_, &QPushButton::clicked, this, &ChangesBar::discard);
     connect(apply_, &QPushButton::clicked, this, &ChangesBar::applyRequested);
-    connect(review_, &QPushButton::clicked, this, &ChangesBar::reviewRequested);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card_);
@@ -99,12 +95,6 @@ void ChangesBar::setWanted(bool isWanted)
 {
     isWanted_ = isWanted;
     refresh();
-}
-
-void ChangesBar::setInPlace(bool isInPlace)
-{
-    apply_->setVisible(isInPlace);
-    review_->setVisible(!isInPlace);
 }
 
 QStringList ChangesBar::changedKeys(const ClusterRecord &record) const

@@ -23,11 +23,8 @@ public:
     void setRecord(Result<ClusterRecord> record);
     /// False on the pages that show the changes themselves.
     void setWanted(bool isWanted);
-    /// Whether its button applies the changes in place, instead of opening Review.
-    void setInPlace(bool isInPlace);
 
 Q_SIGNALS:
-    void reviewRequested();
     void applyRequested();
     void refused(const howdah::Error &error);
 
@@ -40,7 +37,6 @@ private:
     Workspace &workspace_;
     InlineQuestion *card_;
     QPushButton *apply_;
-    QPushButton *review_;
     QPushButton *discard_;
     std::optional<Result<ClusterRecord>> record_; ///< absent until it has been read
     std::optional<QJsonObject> config_;           ///< of Patroni, as last seen

@@ -40,13 +40,17 @@ void addTargets(QList<QAction *> entries, std::vector<Target> &found)
 } // namespace
 
 MainMenu::MainMenu(QMenuBar &bar, Workspace &workspace, MonitorActions &actions, QWidget *window)
-    : QObject(window), bar_(bar), help_(new ContextHelp(window, [this] { return helpPage_ ? helpPage_() : QString(); }))
+    : QObject(window),
+      bar_(bar),
+      unlisted_(new QMenu(window)),
+      help_(new ContextHelp(window, [this] { return helpPage_ ? helpPage_() : QString(); }))
 {
     fillFile(*bar_.addMenu(tr("&File")));
     fillEdit(*bar_.addMenu(tr("&Edit")), workspace);
-    fillView(*bar_.addMenu(tr("&View")), actions);
+    fillPlaces(actions);
     fillOperations(workspace, actions);
     help_->fillMenu(*bar_.addMenu(tr("&Help")));
+    window->addActions(unlisted_->actions()); // for their shortcuts
 }
 
 void MainMenu::setHasProject(bool hasProject)
@@ -58,7 +62,7 @@ void MainMenu::setHasProject(bool hasProject)
 std::vector<Target> MainMenu::targets() const
 {
     std::vector<Target> found;
-    addTargets(bar_.actions(), found);
+    addTargets(bar_.actions() + unlisted_->actions(), found);
     for (const QString &page : manualPages())
         found.push_back({manualTitle(page), tr("in the manual"), [this, page] { help_->open(page); }, {}, true});
     return found;
@@ -75,6 +79,8 @@ void MainMenu::fillFile(QMenu &menu)
 {
     file_.create = add(menu, "document-new", tr("&New cluster"), QKeySequence::New);
     file_.open = add(menu, "document-open", tr("&Open…"), QKeySequence::Open);
+    QAction *clusters = add(menu, "view-list-details", tr("A&ll clusters"), QKeySequence(Qt::CTRL | Qt::Key_0));
+    connect(clusters, &QAction::triggered, this, &MainMenu::clustersChosen);
     menu.addSeparator();
     file_.save = add(menu, "document-save", tr("&Save"), QKeySequence::Save);
     file_.saveAs = add(menu, "document-save", tr("Save &as…"), QKeySequence(Qt::CTRL | Qt::SHIFT | Qt::Key_S));
@@ -82,11 +88,11 @@ void MainMenu::fillFile(QMenu &menu)
     menu.addSeparator();
     file_.pull = withKeywords(add(menu, "view-refresh", tr("&Update project from the cluster")),
                               tr("pull or merge changes and secrets"));
-    file_.import = add(menu, "document-import", tr("&Import an inventory or patroni.yml…"));
+    file_.import = add(*unlisted_, "document-import", tr("&Import an inventory or patroni.yml…"));
     menu.addSeparator();
     file_.closeProject = add(menu, "window-close", tr("&Close project"), QKeySequence(Qt::CTRL | Qt::Key_W));
     file_.quit = add(menu, "application-exit", tr("&Quit"), QKeySequence(Qt::CTRL | Qt::Key_Q));
-    ofProject_ << file_.save << file_.saveAs << file_.saveKit << file_.pull << file_.closeProject;
+    ofProject_ << clusters << file_.save << file_.saveAs << file_.saveKit << file_.pull << file_.closeProject;
 }
 
 void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
@@ -120,17 +126,16 @@ void MainMenu::fillEdit(QMenu &menu, Workspace &workspace)
             &MainMenu::settingsWanted);
 }
 
-void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
+void MainMenu::fillPlaces(const MonitorActions &actions)
 {
-    QAction *clusters = add(menu, "view-list-details", tr("All &clusters"), QKeySequence(Qt::CTRL | Qt::Key_0));
-    connect(clusters, &QAction::triggered, this, &MainMenu::clustersChosen);
+    QMenu &menu = *unlisted_;
     QAction *setUp = add(menu, "tools-wizard", tr("&Set up"), QKeySequence(Qt::CTRL | Qt::Key_1));
     connect(setUp, &QAction::triggered, this, &MainMenu::setUpChosen);
     QAction *monitor = add(menu, "speedometer", tr("&Monitor"), QKeySequence(Qt::CTRL | Qt::Key_2));
     connect(monitor, &QAction::triggered, this, &MainMenu::monitorChosen);
     QAction *backups = add(menu, "backup", tr("&Backups"), QKeySequence(Qt::CTRL | Qt::Key_3));
     connect(backups, &QAction::triggered, this, &MainMenu::backupsChosen);
-    ofProject_ << clusters << setUp << monitor << backups;
+    ofProject_ << setUp << monitor << backups;
     for (const auto &[page, key] : {std::pair(Step::Databases, Qt::Key_4), std::pair(Step::Parameters, Qt::Key_5)}) {
         QAction *action = add(menu, qPrintable(iconName(page)), title(page), QKeySequence(Qt::CTRL | key));
         if (page == Step::Databases)
@@ -138,20 +143,28 @@ void MainMenu::fillView(QMenu &menu, const MonitorActions &actions)
         connect(action, &QAction::triggered, this, [this, chosen = page] { Q_EMIT stepChosen(chosen); });
         ofProject_ << action;
     }
-    menu.addSeparator();
-    menu.addActions({withKeywords(actions.charts, tr("graphs, metrics, history, performance")),
-                     withKeywords(actions.allLogs, tr("journal, errors, messages, slow statements")),
-                     withKeywords(actions.operations, tr("runs, progress, history, run log"))});
-    QMenu *steps = menu.addMenu(tr("Set up s&tep"));
+    menu.addActions(
+        {withKeywords(actions.charts, tr("graphs, metrics, history, performance, CPU, memory")),
+         withKeywords(actions.allLogs, tr("journal, errors, messages, slow statements")),
+         withKeywords(actions.activity, tr("sessions, locks, blocking or slow queries, kill or cancel a query")),
+         withKeywords(actions.users,
+                      tr("add a read-only user, role, grant, privileges, LDAP, rotate a password, pg_hba.conf")),
+         withKeywords(actions.parameters, tr("change settings, configuration, postgresql.conf")), actions.logs,
+         actions.copyFacts});
+    QAction *tables =
+        withKeywords(menu.addAction(tr("Table health")), tr("vacuum, analyze, bloat, sizes, unused indexes"));
+    connect(tables, &QAction::triggered, this, &MainMenu::tablesChosen);
+    QAction *events = withKeywords(menu.addAction(tr("Events")), tr("incidents, what happened, failovers"));
+    connect(events, &QAction::triggered, this, &MainMenu::eventsChosen);
+    ofProject_ << tables << events;
     for (const Step step : wizardSteps) {
-        QAction *action = steps->addAction(icon(iconName(step)), title(step));
+        QAction *action = menu.addAction(tr("Set up: %1").arg(title(step)));
         if (step == Step::Review)
             withKeywords(action, tr("plan, apply or deploy changes"));
         action->setShortcut(QKeySequence(Qt::ALT | static_cast<Qt::Key>(Qt::Key_1 + static_cast<int>(step))));
         connect(action, &QAction::triggered, this, [this, step] { Q_EMIT stepChosen(step); });
         ofProject_ << action;
     }
-    menu.addSeparator();
     const auto addPane = [&](const QString &text, int key, PaneOrder order) {
         QAction *action = menu.addAction(text);
         action->setShortcut(QKeySequence(key));
@@ -196,10 +209,8 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document, con
           tr("delete, destroy, uninstall, shut down"));
     const auto follow = [&document, renew, authority, giveBack] {
         const Project &project = document.project();
-        for (QAction *action : {renew, authority}) {
-            action->setEnabled(project.security.tls);
-            action->setToolTip(project.security.tls ? QString() : tr("TLS is not enabled for this cluster"));
-        }
+        for (QAction *action : {renew, authority})
+            action->setVisible(project.security.tls);
         giveBack->setVisible(project.hasAdoptedHost());
     };
     connect(&document, &ProjectDocument::changed, this, follow);
@@ -210,14 +221,12 @@ void MainMenu::fillAlerting(QMenu &menu, const ProjectDocument &document)
 {
     QAction *test = add(menu, "alerting", tr("Send a test alert…"));
     connect(test, &QAction::triggered, this, &MainMenu::testAlertChosen);
-    QAction *exportFiles = add(menu, "document-export", tr("Export monitoring configuration…"));
+    QAction *exportFiles = add(*unlisted_, "document-export", tr("Export monitoring configuration…"));
     connect(exportFiles, &QAction::triggered, this, &MainMenu::monitoringExportChosen);
     const auto follow = [&document, test, exportFiles] {
         const Project &project = document.project();
-        test->setEnabled(project.monitoring.prometheus);
-        test->setToolTip(test->isEnabled() ? QString() : tr("Howdah does not deploy Prometheus for this cluster"));
-        exportFiles->setEnabled(!project.isForeign());
-        exportFiles->setToolTip(exportFiles->isEnabled() ? QString() : tr("Howdah did not set up this cluster"));
+        test->setVisible(project.monitoring.prometheus);
+        exportFiles->setEnabled(!project.hosts.empty() && !project.isForeign());
     };
     connect(&document, &ProjectDocument::changed, this, follow);
     follow();
@@ -227,21 +236,23 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
 {
     QMenu *cluster = addProjectMenu(tr("&Cluster"));
     cluster->addAction(withKeywords(actions.clients, tr("connection string, URL, JDBC, show password")));
-    cluster->addAction(withKeywords(
-        actions.users, tr("add a read-only user, role, grant, privileges, LDAP, rotate a password, pg_hba.conf")));
+    cluster->addAction(withKeywords(actions.operations, tr("runs, progress, history, run log")));
     cluster->addSeparator();
     cluster->addActions({withKeywords(actions.switchover, tr("promote, move or change the leader, primary")),
                          actions.cancelSwitchover, withKeywords(actions.failover, tr("promote, emergency, primary")),
                          withKeywords(actions.drill, tr("test high availability"))});
     cluster->addSeparator();
     cluster->addActions({withKeywords(actions.pause, tr("maintenance mode, automatic failover")),
-                         withKeywords(actions.parameters, tr("change settings, configuration, postgresql.conf")),
                          withKeywords(actions.recover, tr("repair, start the cluster, power failure, quorum"))});
     cluster->addSeparator();
     cluster->addActions(
         {withKeywords(actions.addReplica, tr("new standby, member, node, scale out")), actions.replaceHost});
     connect(withKeywords(add(*cluster, "list-remove", tr("Re&move host…")), tr("delete a replica, member, node")),
             &QAction::triggered, this, [this] { Q_EMIT maintenanceChosen(Maintenance::RemoveHost); });
+    addSite_ = withKeywords(cluster->addAction(tr("Add standby site…")), tr("disaster recovery, second data center"));
+    cluster->addSeparator();
+    production_ = withKeywords(cluster->addAction(tr("Mark as production")), tr("color, band, environment"));
+    production_->setCheckable(true);
     connect(cluster, &QMenu::aboutToShow, &actions, &MonitorActions::update); // work may have begun or ended since
 
     QMenu *member = addProjectMenu(tr("&Member"));
@@ -249,9 +260,7 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
                         actions.reload, withKeywords(actions.reinitialize, tr("rebuild or resynchronize a replica")),
                         actions.services, actions.drift});
     member->addSeparator();
-    member->addActions(
-        {withKeywords(actions.activity, tr("sessions, locks, blocking or slow queries, kill or cancel a query")),
-         actions.logs, actions.files, actions.terminal, actions.psql, actions.copyFacts});
+    member->addActions({actions.files, actions.terminal, actions.psql});
 
     QMenu *backups = addProjectMenu(tr("&Backups"));
     backups->addActions({withKeywords(actions.backUp, tr("create a backup")),
@@ -260,9 +269,9 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
                          withKeywords(actions.restore, tr("restore a backup, PITR")),
                          withKeywords(actions.recoverTable, tr("restore a dropped or deleted table, undo")),
                          actions.keptCopies});
-    backups->addSeparator();
-    QAction *settings = add(*backups, "view-calendar-day", tr("&Repository, schedule and retention"));
+    QAction *settings = add(*unlisted_, "view-calendar-day", tr("&Repository, schedule and retention"));
     connect(settings, &QAction::triggered, this, [this] { Q_EMIT stepChosen(Step::Backups); });
+    ofProject_ << settings;
 
     sites_ = addProjectMenu(tr("Sites"));
 

@@ -40,6 +40,8 @@ public:
 
     [[nodiscard]] const FileActions &file() const { return file_; }
     [[nodiscard]] QMenu &sites() const { return *sites_; } ///< SiteFlow fills it
+    [[nodiscard]] QAction &addSite() const { return *addSite_; }
+    [[nodiscard]] QAction &production() const { return *production_; }
     /// Entries that make sense with a project alone are off without one.
     void setHasProject(bool hasProject);
     /// The page of the manual for F1 when no focused widget has a topic of its own (context_help.h).
@@ -56,6 +58,8 @@ Q_SIGNALS:
     void backupsChosen(); ///< the mode, not the step
     void maintenanceChosen(howdah::ui::Maintenance task);
     void historyChosen();
+    void tablesChosen();
+    void eventsChosen();
     void testAlertChosen();
     void monitoringExportChosen();
     void locatorWanted();
@@ -66,7 +70,7 @@ Q_SIGNALS:
 private:
     void fillFile(QMenu &menu);
     void fillEdit(QMenu &menu, Workspace &workspace);
-    void fillView(QMenu &menu, const MonitorActions &actions);
+    void fillPlaces(const MonitorActions &actions);
     void fillOperations(Workspace &workspace, MonitorActions &actions);
     void fillMaintenance(QMenu &menu, const ProjectDocument &document, const MonitorActions &actions);
     void fillAlerting(QMenu &menu, const ProjectDocument &document);
@@ -74,10 +78,13 @@ private:
     QAction *add(QMenu &menu, const char *picture, const QString &text, const QKeySequence &shortcut = {});
 
     QMenuBar &bar_;
+    QMenu *unlisted_; ///< what a page or tab already offers; reached through Go to and shortcuts
     std::function<QString()> helpPage_;
     ContextHelp *help_;
     FileActions file_;
     QMenu *sites_ = nullptr;
+    QAction *addSite_ = nullptr;
+    QAction *production_ = nullptr;
     QList<QAction *> ofProject_; ///< make sense with a project alone
 };
 

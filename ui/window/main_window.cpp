@@ -220,7 +220,6 @@ void MainWindow::placeNotices()
     questions_->setOn(hasProject() && !hostsPage);
     const bool showsChanges = stack_->currentWidget() == setup_ && setup_->step() >= Step::Review;
     monitor_->lendOperations(showsClusterPage() ? pages_ : nullptr);
-    changes_->setInPlace(showsClusterPage());
     changes_->setWanted(!showsChanges && stack_->currentWidget() != start_);
 }
 

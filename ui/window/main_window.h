@@ -84,7 +84,7 @@ private:
     void makeSetup();
     void makeClusterPages();
     void applyChanges(std::optional<int> undoIndex);
-    [[nodiscard]] ApplyDialog &makeApplyDialog();
+    [[nodiscard]] ApplyDialog &makeApplyDialog(bool isReviewed = false);
     void showHistory();
     void deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart);
     [[nodiscard]] bool showsClusterPage() const; ///< Databases or Parameters

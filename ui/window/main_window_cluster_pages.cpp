@@ -91,9 +91,9 @@ void MainWindow::applyChanges(std::optional<int> undoIndex)
     dialog.replan();
 }
 
-ApplyDialog &MainWindow::makeApplyDialog()
+ApplyDialog &MainWindow::makeApplyDialog(bool isReviewed)
 {
-    auto *dialog = new ApplyDialog(*workspace_, centralWidget());
+    auto *dialog = new ApplyDialog(*workspace_, centralWidget(), isReviewed);
     connect(dialog, &ApplyDialog::agreed, this, &MainWindow::deploy);
     connect(dialog, &ApplyDialog::reviewRequested, this, [this] { goTo(Step::Review); });
     return *dialog;

@@ -48,6 +48,14 @@ void MainWindow::connectMenu()
     connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
     connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
     connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
+    connect(menu_, &MainMenu::eventsChosen, this, [this] { monitor_->showTab(MonitorTabs::Events); });
+    connect(menu_, &MainMenu::tablesChosen, this, [this] {
+        modeBar_->setMode(databasesMode);
+        databases_->setCurrentIndex(1);
+    });
+    connect(&menu_->production(), &QAction::triggered, this, [this](bool isOn) {
+        recent_.update(workspace_->document.path(), [isOn](RecentProject &entry) { entry.isProduction = isOn; });
+    });
     connect(menu_, &MainMenu::paneWanted, this, [this](PaneOrder order) { goToPane(this, order); });
     connect(menu_, &MainMenu::told, this, [this](const QString &text) { status_->say(State::Ok, text); });
     menu_->setHelpPage([this] { return helpPage(); });
@@ -84,6 +92,7 @@ void MainWindow::fillSwitcher()
                 });
     }
     menu->addSeparator();
+    menu->addAction(&menu_->production());
     connect(menu->addAction(tr("All clusters")), &QAction::triggered, this, &MainWindow::showClusters);
 }
 

@@ -6,10 +6,10 @@
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/pages/apply_dialog.h"
 #include "ui/run/deploy_page.h"
 #include "ui/run/operations_panel.h"
 #include "ui/start/start_page.h"
-#include "ui/window/changes_bar.h"
 #include "ui/window/flows/deploy_flow.h"
 #include "ui/window/flows/site_flow.h"
 #include "ui/window/flows/standby_guide.h"
@@ -100,10 +100,8 @@ void MainWindow::makeSetup()
     backups_ = new BackupView(*workspace_);
     stack_->addWidget(backups_);
     connect(backups_, &BackupView::backupRequested, monitor_->actions().backUp, &QAction::trigger);
-    connect(backups_, &BackupView::pointRequested, monitor_->actions().restorePoint, &QAction::trigger);
     connect(backups_, &BackupView::testRequested, monitor_->actions().testRestore, &QAction::trigger);
     connect(backups_, &BackupView::restoreRequested, &monitor_->actions(), &MonitorActions::restoreTo);
-    connect(backups_, &BackupView::copiesRequested, monitor_->actions().keptCopies, &QAction::trigger);
     connect(backups_, &BackupView::settingsRequested, this, [this] { goTo(Step::Backups); });
     connect(&monitor_->actions(), &MonitorActions::reviewRequested, this, [this] {
         goTo(Step::Review);
@@ -111,7 +109,6 @@ void MainWindow::makeSetup()
             workspace_->comparison.clear(); // whoever comes from the running cluster wants to see it as it is
         maybeCompare();
     });
-    connect(changes_, &ChangesBar::reviewRequested, &monitor_->actions(), &MonitorActions::reviewRequested);
     connect(menu_->file().pull, &QAction::triggered, this, [this, review] {
         goTo(Step::Review);
         review->findChild<StaleFilesCard *>()->merge();
@@ -125,10 +122,14 @@ void MainWindow::makeSetup()
     });
     connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
         modeBar_->setProject(workspace_->document.title(), state, text);
-        status_->say(state, QStringLiteral("%1: %2").arg(workspace_->document.title(), text));
+        if (state == State::Problem || state == State::Warning)
+            status_->say(State::Off, {}); // an earlier success
     });
+    connect(&monitor_->operations(), &OperationsPanel::succeeded, this,
+            [this](const QString &text) { status_->say(State::Ok, text); });
     connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);
-    connect(review, &ReviewPage::deployRequested, this, &MainWindow::deploy);
+    connect(review, &ReviewPage::confirmationRequested, this, [this] { makeApplyDialog(true).open(); });
+    connect(review, &ReviewPage::verificationRequested, this, [this](const auto &plan) { deploy(plan, {}, false); });
     connect(review, &ReviewPage::runRequested, this, [this] { goTo(Step::Deploy); });
     connect(deployPage, &DeployPage::reviewRequested, this, [this] { goTo(Step::Review); });
 }
@@ -149,7 +150,6 @@ void MainWindow::connectRuns()
     connect(deployPage, &DeployPage::kitRequested, kit_, &KitFlow::save);
     const RunResult *result = monitor_->operations().view()->result();
     connect(result, &RunResult::resumeRequested, this, resume);
-    connect(result, &RunResult::kitRequested, kit_, &KitFlow::save);
     connect(backups_, &BackupView::kitRequested, kit_, &KitFlow::save);
     connect(kit_, &KitFlow::checked, backups_, &BackupView::setKitMissing);
     connect(flow_, &DeployFlow::started, this, [this] {
@@ -169,7 +169,7 @@ void MainWindow::connectRuns()
     connect(flow_, &DeployFlow::refused, notices_, &NoticeArea::showError);
     connect(flow_, &DeployFlow::reviewNeeded, this, [this] { goTo(Step::Review); });
 
-    sites_ = new SiteFlow(*workspace_, recent_, menu_->sites(), this);
+    sites_ = new SiteFlow(*workspace_, recent_, menu_->sites(), menu_->addSite(), this);
     connect(sites_, &SiteFlow::refused, notices_, &NoticeArea::showError);
     connect(sites_, &SiteFlow::reviewWanted, this, [this] { goTo(Step::Review); });
     connect(sites_, &SiteFlow::windowWanted, this, &MainWindow::siteWanted);

@@ -5,6 +5,7 @@
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/widgets/text.h"
+#include "ui/window/main_menu.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notifier.h"
 #include "ui/window/production_mark.h"
@@ -13,7 +14,7 @@
 #include "ui/window/window_words.h"
 #include "ui/wizard/setup_view.h"
 
-#include <QFileInfo>
+#include <QAction>
 #include <QStackedWidget>
 
 namespace howdah::ui {
@@ -28,7 +29,6 @@ void MainWindow::connectWork()
     connect(&workspace_->document, &ProjectDocument::changed, this, &MainWindow::updateTitles);
     connect(&workspace_->document, &ProjectDocument::pathChanged, this, &MainWindow::updateTitles);
     connect(&workspace_->document, &ProjectDocument::modifiedChanged, this, &MainWindow::updateTitles);
-    connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::updateTitles);
     connect(&workspace_->vault, &SecretVault::statusChanged, this, &MainWindow::maybeCompare);
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::maybeCompare);
     // Queued, so that the rest of the action that caused the signal comes first.
@@ -39,17 +39,13 @@ void MainWindow::connectWork()
     connect(setup_, &SetupView::stepChanged, this, &MainWindow::placeNotices);
     connect(&workspace_->operations, &Operations::changed, this,
             [this] { status_->setWork(workLine(workspace_->operations.titles())); });
+    connect(&workspace_->operations, &Operations::showRequested, this, [this] { status_->say(State::Off, {}); });
     connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
         status_->say(answered == hosts ? State::Ok : State::Warning,
                      tr("Check finished in %3: %1 of %2 hosts responded")
                          .arg(answered)
                          .arg(hosts)
                          .arg(durationText(milliseconds)));
-    });
-    connect(&workspace_->comparison, &Comparison::changed, this, [this] {
-        if (const auto compared = workspace_->comparison.latest())
-            status_->say(compared->isComplete() ? State::Ok : State::Problem,
-                         tr("Compared with %n host(s)", nullptr, static_cast<int>(compared->facts.size())));
     });
     connect(&workspace_->deployment, &Deployment::finished, this, [this] {
         const StepStatus status = statusOf(Step::Deploy, *workspace_);
@@ -58,7 +54,6 @@ void MainWindow::connectWork()
             monitor_->start();
             workspace_->monitor.lookAgain();
         }
-        status_->say(status.state, text);
         updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });
@@ -78,6 +73,8 @@ void MainWindow::markProduction()
 {
     const RecentProject *entry = hasProject() ? recent_.find(workspace_->document.path()) : nullptr;
     const bool isProduction = entry != nullptr && entry->isProduction;
+    menu_->production().setChecked(isProduction);
+    menu_->production().setEnabled(entry != nullptr); // the mark is kept with the project's file name
     modeBar_->setProduction(isProduction);
     production_->setOn(isProduction);
 }
@@ -91,13 +88,6 @@ void MainWindow::updateTitles()
     setWindowModified(document.isModified());
     markProduction();
     showDeployed();
-
-    const bool named = !document.path().isEmpty();
-    setup_->setFileLines(named ? QFileInfo(document.path()).fileName() : tr("no file yet"),
-                         document.isModified() ? tr("unsaved changes")
-                         : named               ? tr("saved, no changes")
-                                               : tr("nothing to save yet"),
-                         secretsLine(workspace_->vault.storeName()), secretsNote(workspace_->vault));
 }
 
 } // namespace howdah::ui

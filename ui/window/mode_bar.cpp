@@ -135,8 +135,7 @@ void ModeBar::fitToWidth()
 {
     const bool isNarrow = width() < 1240;
     tabs_->setIconSize(isNarrow ? QSize(0, 0) : QSize(16, 16));
-    readOnly_->setToolButtonStyle(isNarrow && !readOnly_->isChecked() ? Qt::ToolButtonIconOnly
-                                                                      : Qt::ToolButtonTextBesideIcon);
+    readOnly_->setToolButtonStyle(readOnly_->isChecked() ? Qt::ToolButtonTextBesideIcon : Qt::ToolButtonIconOnly);
 }
 
 void ModeBar::setProject(const QString &name, State state, const QString &words)
@@ -145,7 +144,8 @@ void ModeBar::setProject(const QString &name, State state, const QString &words)
         name_->fontMetrics().elidedText(name, Qt::ElideMiddle, longestName).replace(u'&', QStringLiteral("&&")));
     name_->setToolTip(name);
     state_->setState(state);
-    words_->setText(words);
+    state_->setToolTip(words);
+    words_->setText(state == State::Ok || state == State::Waiting ? QString() : words);
 }
 
 } // namespace howdah::ui

@@ -2,6 +2,7 @@
 
 #include "core/project/file/project_file.h"
 #include "ui/document/files/file_cards.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/forms/open_editor.h"
 #include "ui/window/notice_area.h"
 
@@ -9,7 +10,6 @@
 #include <QDir>
 #include <QFileDialog>
 #include <QFileInfo>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QStandardPaths>
 
@@ -171,13 +171,9 @@ void ProjectFiles::askToOverwrite(const QString &title, const QString &what, con
                                   const std::function<void()> &then)
 {
     const QString path = workspace_.document.path();
-    auto *question = new QMessageBox(QMessageBox::Warning, title, what.arg(QFileInfo(path).fileName()),
-                                     QMessageBox::Cancel, window_);
-    question->setInformativeText(loss);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *copy = question->addButton(tr("Save as…"), QMessageBox::AcceptRole);
-    QPushButton *overwrite = question->addButton(tr("Overwrite"), QMessageBox::DestructiveRole);
-    overwrite->setProperty("tone", QStringLiteral("danger"));
+    auto *question = new Confirmation(title, what.arg(QFileInfo(path).fileName()), loss, window_);
+    QPushButton *copy = question->addAnswer(tr("Save as…"));
+    QPushButton *overwrite = question->addDiscard(tr("Overwrite"));
     question->setDefaultButton(copy);
     connect(copy, &QPushButton::clicked, this, [this, then] { saveAs(then); });
     connect(overwrite, &QPushButton::clicked, this, [this, path, then] { write(path, then); });
@@ -204,19 +200,12 @@ void ProjectFiles::leave(const std::function<void()> &then)
         then();
         return;
     }
-    auto *question = new QMessageBox(QMessageBox::NoIcon, tr("Unsaved changes"),
-                                     tr("%1 has unsaved changes.").arg(workspace_.document.title()),
-                                     QMessageBox::Save | QMessageBox::Discard | QMessageBox::Cancel, window_);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setDefaultButton(QMessageBox::Save);
-    question->button(QMessageBox::Discard)->setText(tr("&Discard")); // Enter and Esc are the others' keys
-    connect(question, &QMessageBox::buttonClicked, this, [this, question, then](QAbstractButton *button) {
-        const QMessageBox::StandardButton chosen = question->standardButton(button);
-        if (chosen == QMessageBox::Save)
-            save(then);
-        else if (chosen == QMessageBox::Discard)
-            then();
-    });
+    auto *question = new Confirmation(tr("Unsaved changes"),
+                                      tr("%1 has unsaved changes.").arg(workspace_.document.title()), {}, window_);
+    QPushButton *keep = question->addAnswer(tr("&Save"));
+    question->setDefaultButton(keep);
+    connect(keep, &QPushButton::clicked, this, [this, then] { save(then); });
+    connect(question->addDiscard(tr("&Discard")), &QPushButton::clicked, this, then);
     question->open();
 }
 

@@ -11,6 +11,7 @@ StatusLine::StatusLine(QStatusBar &bar, QAction *showWork)
     : icon_(new StateIcon(State::Ok, 14)), text_(new QLabel), work_(new QToolButton)
 {
     text_->setTextFormat(Qt::PlainText);
+    text_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     work_->setAutoRaise(true);
     work_->setFixedHeight(text_->fontMetrics().height() + 2);
     QObject::connect(work_, &QToolButton::clicked, showWork, &QAction::trigger);

@@ -1,7 +1,5 @@
 #include "ui/window/window_words.h"
 
-#include "ui/document/secrets/secret_vault.h"
-
 #include <QCoreApplication>
 #include <QMimeData>
 #include <QUrl>
@@ -22,21 +20,6 @@ QString droppedProject(const QMimeData *data)
     return urls.size() == 1 && urls.first().isLocalFile() && urls.first().fileName().endsWith(QLatin1String(".howdah"))
                ? urls.first().toLocalFile()
                : QString();
-}
-
-QString secretsLine(const QString &store)
-{
-    if (store.endsWith(QLatin1String(".sealed")))
-        return Words::tr("Secrets: encrypted file");
-    return store.isEmpty() ? Words::tr("Secrets") : Words::tr("Secrets: %1").arg(store);
-}
-
-QString secretsNote(const SecretVault &vault)
-{
-    if (vault.status() == SecretVault::Status::Refused)
-        return vault.needs() == StoreNeed::Nothing ? Words::tr("unreachable") : Words::tr("passphrase required");
-    return vault.status() == SecretVault::Status::Busy ? Words::tr("reading or writing")
-                                                       : Words::tr("never in the project file");
 }
 
 QString workLine(const QStringList &titles)

@@ -57,51 +57,25 @@ Step stepAfter(Step step)
     return static_cast<Step>(static_cast<int>(step) + 1);
 }
 
-QWidget *fileLine(QWidget *first, QLabel *second)
-{
-    auto *widget = new QWidget;
-    auto *layout = new QVBoxLayout(widget);
-    layout->setContentsMargins(16, 2, 8, 2);
-    layout->setSpacing(0);
-    layout->addWidget(first);
-    layout->addWidget(second);
-    return widget;
-}
-
 } // namespace
 
 SetupView::SetupView(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
       rail_(new StepRail(workspace)),
-      fileLines_(new QWidget),
-      file_(new ElidedLabel),
-      saved_(mutedLabel()),
-      secrets_(new ElidedLabel),
-      secretsState_(mutedLabel()),
       stack_(new QStackedWidget),
       state_(new StateIcon),
       sentence_(textLabel()),
       resume_(new QPushButton(tr("Resume…"))),
       show_(new QPushButton(tr("Show problem"))),
-      back_(new QPushButton),
+      back_(new QPushButton(tr("Bac&k"))),
       next_(new QPushButton)
 {
-    auto *fileLayout = new QVBoxLayout(fileLines_);
-    fileLayout->setContentsMargins(0, 8, 0, 10);
-    fileLayout->setSpacing(4);
-    fileLayout->addWidget(fileLine(file_, saved_));
-    fileLayout->addWidget(fileLine(secrets_, secretsState_));
     auto *side = new Edged(Qt::RightEdge);
     auto *sideLayout = new QVBoxLayout(side);
     sideLayout->setContentsMargins(0, 8, 1, 0);
     sideLayout->setSpacing(0);
     sideLayout->addWidget(rail_, 1);
-    sideLayout->addWidget(fileLines_);
-    // As wide as the rail, however long a path is.
-    file_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    secrets_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-    fileLines_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
 
     auto *footer = new Edged(Qt::TopEdge);
     auto *footerLayout = new QHBoxLayout(footer);
@@ -179,11 +153,9 @@ void SetupView::sizeButtons()
 {
     QSize size;
     for (const Step step : wizardSteps) {
-        back_->setText(tr("Bac&k: %1").arg(title(step)));
         next_->setText(tr("&Next: %1").arg(title(step)));
-        size = size.expandedTo(back_->sizeHint()).expandedTo(next_->sizeHint());
+        size = size.expandedTo(next_->sizeHint());
     }
-    back_->setFixedSize(size);
     next_->setFixedSize(size);
     for (QPushButton *button : std::as_const(footerButtons_))
         button->setFixedSize(size);
@@ -240,15 +212,6 @@ void SetupView::showField(const QString &field)
         form->reveal(field);
 }
 
-void SetupView::setFileLines(const QString &file, const QString &saved, const QString &secrets,
-                             const QString &secretsState)
-{
-    file_->setText(file);
-    saved_->setText(saved);
-    secrets_->setText(secrets);
-    secretsState_->setText(secretsState);
-}
-
 void SetupView::addCard(QWidget *card)
 {
     static_cast<QBoxLayout *>(layout()->itemAt(1)->layout())->insertWidget(1, card);
@@ -259,7 +222,6 @@ void SetupView::resizeEvent(QResizeEvent *event)
     const bool narrow = event->size().width() < narrowBelow;
     if (narrow != rail_->isNarrow())
         rail_->setNarrow(narrow);
-    fileLines_->setVisible(!narrow);
     QWidget::resizeEvent(event);
 }
 
@@ -276,9 +238,7 @@ void SetupView::update()
     });
     faultyField_ = problem == findings.end() ? QString() : problem->field;
     show_->setVisible(status.state == State::Problem && !faultyField_.isEmpty() && step_ != Step::Review);
-    const bool first = step_ == Step::Hosts;
-    back_->setEnabled(!first);
-    back_->setText(first ? tr("Bac&k") : tr("Bac&k: %1").arg(title(unskipped(stepBefore(step_), -1))));
+    back_->setEnabled(step_ != Step::Hosts);
     next_->setVisible(!footerButtons_.contains(step_));
     next_->setEnabled(step_ != Step::Deploy);
     next_->setText(step_ == Step::Deploy ? tr("&Next") : tr("&Next: %1").arg(title(unskipped(stepAfter(step_), 1))));

@@ -11,7 +11,6 @@ class QStackedWidget;
 
 namespace howdah::ui {
 
-class ElidedLabel;
 class StateIcon;
 class StepRail;
 
@@ -34,7 +33,6 @@ public:
     [[nodiscard]] QWidget *page(Step step) const { return pages_.value(step); }
     /// Between the page and the footer, where it moves neither a field nor a button when it appears.
     void addCard(QWidget *card);
-    void setFileLines(const QString &file, const QString &saved, const QString &secrets, const QString &secretsState);
 
 Q_SIGNALS:
     void stepChanged(howdah::ui::Step step);
@@ -57,11 +55,6 @@ private:
     QMap<Step, QWidget *> pages_;
     QMap<Step, QPushButton *> footerButtons_;
     StepRail *rail_;
-    QWidget *fileLines_;
-    ElidedLabel *file_;
-    QLabel *saved_;
-    ElidedLabel *secrets_;
-    QLabel *secretsState_;
     QStackedWidget *stack_;
     StateIcon *state_;
     QLabel *sentence_;

@@ -12,7 +12,7 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int wideWidth = 232;
+constexpr int wideWidth = 200;
 constexpr int narrowWidth = 56;
 
 class StepDelegate final : public QStyledItemDelegate {
@@ -63,13 +63,17 @@ private:
         const QFont titleFont = selected ? boldFont() : QFont();
         const QFontMetrics title(boldFont());
         const QFontMetrics line(captionFont());
-        const int top = option.rect.top() + (option.rect.height() - title.height() - line.height()) / 2;
+        const bool hasLine =
+            state != State::Ok && state != State::Waiting && state != State::Off; // the tooltip always has it
+        const int top = option.rect.top() + (option.rect.height() - title.height() - (hasLine ? line.height() : 0)) / 2;
         paintState(painter, QRectF(option.rect.left() + 16, top + (title.height() - 16) / 2.0, 16, 16), state, tokens);
         const int left = option.rect.left() + 44;
         const int width = option.rect.right() - left - 8;
         painter->setFont(titleFont);
         painter->setPen(tokens.text);
         painter->drawText(QRect(left, top, width, title.height()), Qt::AlignVCenter, index.data().toString());
+        if (!hasLine)
+            return;
         painter->setFont(captionFont());
         painter->setPen(tokens.muted);
         painter->drawText(QRect(left, top + title.height(), width, line.height()), Qt::AlignVCenter,

@@ -10,6 +10,7 @@
 #include "core/cluster/alerts/alert_causes.h"
 #include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/status/cluster_operation.h"
+#include "core/cluster/status/next_backup.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_points.h"
 #include "core/remote/polling.h"
@@ -35,6 +36,9 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
         all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
+        const QDateTime next = nextBackup(project, facts.value(status.leader));
+        all.insert(QStringLiteral("next_backup"),
+                   next.isValid() ? QJsonValue(next.toString(Qt::ISODate)) : QJsonValue());
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {

@@ -38,7 +38,7 @@ QString tableListingText(const QString &title, const TableListing &listing)
 QString tableHealthText(const TableHealth &health)
 {
     const VacuumVerdict verdict = vacuumVerdict(health);
-    const QStringList head = QStringList{verdict.headline + u'.'} + verdict.findings + QStringList{verdict.basis};
+    const QStringList head = QStringList{verdict.headline + u'.'} + verdict.findingTexts() + QStringList{verdict.basis};
     return QStringList{
         withoutControlCharacters(head).join(u"\n  "),
         tableListingText(QStringLiteral("Largest tables:"), tableListing(health, TableView::Largest, 10)),

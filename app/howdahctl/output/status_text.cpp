@@ -5,6 +5,7 @@
 #include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/config/setting_text.h"
 #include "core/cluster/status/cluster_operation.h"
+#include "core/cluster/status/next_backup.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_estimate.h"
 #include "core/cluster/status/restore_points.h"
@@ -287,6 +288,8 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
                                         : QStringLiteral("Backups\n");
         text += repositoryLines(status.withOnlyRepository(repository.number));
     }
+    if (const QDateTime next = nextBackup(project, facts.value(status.leader)); next.isValid())
+        text += QStringLiteral("  next scheduled backup: %1\n").arg(next.toString(Qt::ISODate));
     text += recoveryLines(status, facts);
     if (!status.certificates.empty()) {
         const CertificateStatus &first = status.certificates.front();

@@ -29,6 +29,7 @@ WITH shown AS MATERIALIZED (
         CASE WHEN wait_event_type = 'Lock' AND row_number() OVER (PARTITION BY wait_event_type ORDER BY state_change) <= 200
             THEN (pg_blocking_pids(pid))[1:20] ELSE '{}' END AS waits_for
     FROM pg_stat_activity WHERE pid <> pg_backend_pid() AND backend_type IN ('client backend', 'autovacuum worker')
+        AND (state = 'idle' AND application_name ~ '^(howdah|Patroni)') IS NOT TRUE
 ), blocking AS (
     SELECT DISTINCT unnest(waits_for) AS pid FROM shown
 ), busy AS (

@@ -82,8 +82,8 @@ std::optional<OperationClass> operationClassOf(QStringView name)
           "remove",       "repair-access", "give-back",    "decommission", "site-promote", "site-withdraw",
           "site-release", "site-rejoin",   "migrate-abort"}},
         {OperationClass::Harmless,
-         {"backup", "restore-point", "verify", "recover-table", "copies", "release-slots", "cancel-switchover",
-          "cancel-restart", "upgrade-check", "upgrade-rehearsal", "migrate-check", "migrate-start",
+         {"backup", "restore-point", "vacuum", "verify", "recover-table", "copies", "release-slots",
+          "cancel-switchover", "cancel-restart", "upgrade-check", "upgrade-rehearsal", "migrate-check", "migrate-start",
           "migrate-cutover"}}};
     const auto found = std::ranges::find_if(classes, [&](const auto &row) { return row.second.contains(name); });
     return found == classes.end() ? std::nullopt : std::optional(found->first);

@@ -22,14 +22,16 @@ QString someNames(const QStringList &names, qint64 count)
                : shown.join(u", ");
 }
 
-QString tablesWith(const TableHealth &health, bool TableStatistics::*flag, qint64 count)
+/// `text` has %1 for the tables that have the flag, of which there are `count`.
+VacuumFinding findingOnTables(const QString &text, const TableHealth &health, bool TableStatistics::*flag, qint64 count,
+                              VacuumFinding::Remedy remedy)
 {
     QStringList names;
     for (const TableStatistics &table : health.tables) {
         if (table.*flag)
             names << table.name;
     }
-    return someNames(names, count);
+    return {text.arg(someNames(names, count)), remedy, count > names.size() ? QStringList() : names};
 }
 
 /// By the limits of the alerts.
@@ -65,18 +67,20 @@ QString vacuumHolderText(const VacuumHolder &holder)
 }
 
 /// A standby or an active slot is always a little behind, so it is named only if it may be a cause.
-QStringList vacuumHolderTexts(const TableHealth &health)
+std::vector<VacuumFinding> vacuumHolderFindings(const TableHealth &health)
 {
     const bool isBehind = health.counts.behind > 0 || health.counts.aged > 0;
     std::vector<VacuumHolder> holders = health.holders;
     std::stable_partition(holders.begin(), holders.end(),
                           [&](const VacuumHolder &one) { return holdsForLong(one, health.limits); });
-    QStringList texts;
+    std::vector<VacuumFinding> findings;
     for (const VacuumHolder &holder : holders) {
-        if (isBehind || holder.seconds || holder.isInactive || holdsForLong(holder, health.limits))
-            texts << vacuumHolderText(holder);
+        if (findings.size() < 3
+            && (isBehind || holder.seconds || holder.isInactive || holdsForLong(holder, health.limits)))
+            findings.push_back({vacuumHolderText(holder), holder.kind == u"session" ? VacuumFinding::Remedy::Activity
+                                                                                    : VacuumFinding::Remedy::None});
     }
-    return texts.mid(0, 3);
+    return findings;
 }
 
 /// By the same rule as table_statistics.sql.
@@ -93,35 +97,36 @@ QStringList otherAgedDatabases(const TableHealth &health)
     return names;
 }
 
-QStringList vacuumFindings(const TableHealth &health)
+void addVacuumFindings(const TableHealth &health, std::vector<VacuumFinding> &findings)
 {
+    using Remedy = VacuumFinding::Remedy;
     const TableCounts &counts = health.counts;
-    QStringList findings;
-    if (counts.aged > 0)
-        findings << ClusterText::tr(
-                        "Overdue for freezing: %1. End whatever holds back vacuum, then run VACUUM (FREEZE) "
-                        "there.")
-                        .arg(tablesWith(health, &TableStatistics::isAged, counts.aged));
+    const auto addOnTables = [&](const QString &text, bool TableStatistics::*flag, qint64 count,
+                                 VacuumFinding::Remedy remedy) {
+        if (count > 0)
+            findings.push_back(findingOnTables(text, health, flag, count, remedy));
+    };
+    addOnTables(
+        ClusterText::tr("Overdue for freezing: %1. End whatever holds back vacuum, then run VACUUM (FREEZE) there."),
+        &TableStatistics::isAged, counts.aged, Remedy::Freeze);
     if (std::ranges::any_of(health.tables, &TableStatistics::isTemporary))
-        findings << ClusterText::tr("Autovacuum cannot freeze a temporary table. End the session that owns it.");
-    if (counts.behind > 0)
-        findings << ClusterText::tr("Too many dead rows: %1. End whatever holds back vacuum, then run VACUUM there.")
-                        .arg(tablesWith(health, &TableStatistics::isBehind, counts.behind));
-    findings << vacuumHolderTexts(health);
+        findings.push_back(
+            {ClusterText::tr("Autovacuum cannot freeze a temporary table. End the session that owns it."),
+             Remedy::Activity});
+    addOnTables(ClusterText::tr("Too many dead rows: %1. End whatever holds back vacuum, then run VACUUM there."),
+                &TableStatistics::isBehind, counts.behind, Remedy::Vacuum);
+    std::ranges::copy(vacuumHolderFindings(health), std::back_inserter(findings));
     if (!health.autovacuum)
-        findings << ClusterText::tr("Autovacuum is off. Set the parameter autovacuum to on.");
-    if (counts.disabled > 0)
-        findings << ClusterText::tr("Autovacuum is off for %1. To enable it, run ALTER TABLE … RESET "
-                                    "(autovacuum_enabled, toast.autovacuum_enabled).")
-                        .arg(tablesWith(health, &TableStatistics::isDisabled, counts.disabled));
-    if (counts.uncounted > 0)
-        findings << ClusterText::tr("Earlier dead rows are not counted for %1, so autovacuum ignores them. Run ANALYZE "
-                                    "in this database.")
-                        .arg(tablesWith(health, &TableStatistics::isUncounted, counts.uncounted));
+        findings.push_back({ClusterText::tr("Autovacuum is off. Set the parameter autovacuum to on.")});
+    addOnTables(ClusterText::tr("Autovacuum is off for %1. To enable it, run ALTER TABLE … RESET "
+                                "(autovacuum_enabled, toast.autovacuum_enabled)."),
+                &TableStatistics::isDisabled, counts.disabled, Remedy::None);
+    addOnTables(ClusterText::tr("Earlier dead rows are not counted for %1, so autovacuum ignores them. Run ANALYZE "
+                                "in this database."),
+                &TableStatistics::isUncounted, counts.uncounted, Remedy::Analyze);
     if (const QStringList others = otherAgedDatabases(health); !others.isEmpty())
-        findings
-            << ClusterText::tr("Other databases are overdue for freezing: %1.").arg(someNames(others, others.size()));
-    return findings;
+        findings.push_back(
+            {ClusterText::tr("Other databases are overdue for freezing: %1.").arg(someNames(others, others.size()))});
 }
 
 VacuumVerdict verdictHead(const TableHealth &health)
@@ -208,19 +213,29 @@ QString groupedNumber(qint64 number)
     return QLocale(fractionText(0, 1).contains(u',') ? QLocale::German : QLocale::English).toString(number);
 }
 
+QStringList VacuumVerdict::findingTexts() const
+{
+    QStringList texts;
+    for (const VacuumFinding &finding : findings)
+        texts << finding.text;
+    return texts;
+}
+
 VacuumVerdict vacuumVerdict(const TableHealth &health)
 {
     VacuumVerdict verdict = verdictHead(health);
     verdict.basis = verdictBasis(health);
     if (health.isStandby) {
-        verdict.findings << ClusterText::tr("%1 is a standby. Vacuum runs on the primary site, so check it there.")
-                                .arg(health.member);
+        verdict.findings.push_back(
+            {ClusterText::tr("%1 is a standby. Vacuum runs on the primary site, so check it there.")
+                 .arg(health.member)});
         return verdict;
     }
     if (!health.tracksCounts)
-        verdict.findings << ClusterText::tr("The parameter track_counts is off, so dead rows are not counted and "
-                                            "autovacuum does not run. Set it to on.");
-    verdict.findings << vacuumFindings(health);
+        verdict.findings.push_back(
+            {ClusterText::tr("The parameter track_counts is off, so dead rows are not counted and "
+                             "autovacuum does not run. Set it to on.")});
+    addVacuumFindings(health, verdict.findings);
     return verdict;
 }
 
@@ -250,7 +265,7 @@ QJsonObject toJson(const TableHealth &health)
     return {{QStringLiteral("member"), health.member},
             {QStringLiteral("database"), health.database},
             {QStringLiteral("verdict"), name(verdict.state)},
-            {QStringLiteral("findings"), QJsonArray::fromStringList(verdict.findings)},
+            {QStringLiteral("findings"), QJsonArray::fromStringList(verdict.findingTexts())},
             {QStringLiteral("autovacuum"), health.autovacuum},
             {QStringLiteral("statistics_since"), statisticsTimeJson(health.countedSince)},
             {QStringLiteral("growth_since"), statisticsTimeJson(health.growthSince)},

@@ -11,12 +11,23 @@ enum class VacuumState { KeepsUp, Unknown, HeldBack, Behind, FreezingBehind };
 /// As in JSON: "keeps-up".
 [[nodiscard]] QString name(VacuumState state);
 
+/// What is wrong, with its next step.
+struct VacuumFinding {
+    enum class Remedy { None, Vacuum, Freeze, Analyze, Activity };
+
+    QString text;
+    Remedy remedy = Remedy::None;
+    QStringList tables{}; ///< for the remedy; empty = all
+};
+
 /// Whether vacuum keeps up in a database.
 struct VacuumVerdict {
     VacuumState state = VacuumState::Unknown;
     QString headline;
-    QStringList findings; ///< each with its next step, the most urgent first
-    QString basis;        ///< the database's age, and what the statistics cover
+    std::vector<VacuumFinding> findings; ///< the most urgent first
+    QString basis;                       ///< the database's age, and what the statistics cover
+
+    [[nodiscard]] QStringList findingTexts() const;
 };
 
 [[nodiscard]] VacuumVerdict vacuumVerdict(const TableHealth &health);

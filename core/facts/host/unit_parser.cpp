@@ -23,6 +23,8 @@ Result<> setProperty(UnitFact &unit, const QByteArray &key, const QByteArray &va
         unit.fragment = text(value);
     } else if (key == "NeedDaemonReload") {
         unit.needsReload = value == "yes";
+    } else if (key == "NextElapseUSecRealtime") {
+        unit.nextElapse = parseUnitTime(value).value_or(0);
     } else if (key == "ActiveEnterTimestamp") {
         const std::optional<qint64> since = parseUnitTime(value);
         if (!since)

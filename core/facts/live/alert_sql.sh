@@ -61,7 +61,7 @@ WITH line AS MATERIALIZED (SELECT *, lower(name) AS known FROM pg_file_settings)
 SELECT jsonb_build_object(
     'settings', (SELECT jsonb_object_agg(known, jsonb_strip_nulls(jsonb_build_object(
             'value', CASE WHEN covered THEN coalesce(last.setting, boot_val) ELSE seen.setting END,
-            'type', vartype, 'unit', unit, 'source', CASE WHEN NOT covered THEN source END, 'file', last.sourcefile,
+            'type', vartype, 'unit', unit, 'description', short_desc, 'source', CASE WHEN NOT covered THEN source END, 'file', last.sourcefile,
             'restart', CASE WHEN pending_restart THEN last.setting END)))
         FROM seen LEFT JOIN last USING (known)),
     'faults', (SELECT jsonb_agg(jsonb_build_object('file', fault.file, 'line', fault.line, 'error', fault.error)) FROM (

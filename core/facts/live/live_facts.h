@@ -60,6 +60,7 @@ struct WorkCounters {
 struct LivePostgres {
     bool inRecovery = false;
     int sessions = 0;    ///< of clients
+    int ownSessions = 0; ///< of those, Howdah's and Patroni's
     int connections = 0; ///< that it takes at most; 0 = not told
     int reserved = 0;    ///< of those, for superusers and the like
     qint64 started = 0;  ///< seconds since the epoch

@@ -90,6 +90,7 @@ std::optional<LivePostgres> parseLivePostgres(const QByteArray &answer)
         return std::nullopt;
     LivePostgres live;
     live.inRecovery = root->value(QLatin1String("in_recovery")).toBool();
+    live.ownSessions = root->value(QLatin1String("own_sessions")).toInt();
     live.sessions = root->value(QLatin1String("sessions")).toInt();
     live.connections = root->value(QLatin1String("connections")).toInt();
     live.reserved = root->value(QLatin1String("reserved")).toInt();
@@ -141,6 +142,7 @@ std::optional<ServerSettings> parseSettings(const QByteArray &json)
         SettingFact fact{word("value"), {word("type"), word("unit")}, word("source"), word("file")};
         if (const QJsonValue next = row[QLatin1String("restart")]; next.isString())
             fact.next = next.toString();
+        fact.description = word("description");
         found.inForce.insert(it.key(), fact);
     }
     for (const QJsonValue row : root->value(QLatin1String("faults")).toArray())

@@ -166,6 +166,7 @@ SELECT jsonb_build_object(
     'in_recovery', pg_is_in_recovery(),
     'started', extract(epoch FROM pg_postmaster_start_time())::bigint,
     'sessions', ($sessions_sql),
+    'own_sessions', ($sessions_sql AND application_name ~ '^(howdah|Patroni)'),
     'connections', current_setting('max_connections')::int,
     'reserved', $reserved_connections_sql,
     'archived', last_archived_wal,

@@ -15,6 +15,7 @@ struct SettingFact {
     QString source;                ///< pg_settings' word: "default", "configuration file", "command line", "override"
     QString file;                  ///< that has the last word on it at the next start; "" = none names it
     std::optional<QString> next{}; ///< what that will be, while it waits for a restart; as the file has it
+    QString description{};
 };
 
 /// A line of postgresql.conf or pg_hba.conf that the server does not take.

@@ -142,17 +142,6 @@ std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
     return disks;
 }
 
-QStringList diskLines(const std::vector<DiskToFormat> &disks)
-{
-    LinesByHost lines;
-    for (const DiskToFormat &disk : disks)
-        lines.add((disk.hasData ? SummaryText::tr("%1 (%2, contains data that will be erased) as %3, mounted at %4")
-                                : SummaryText::tr("%1 (%2, blank) as %3, mounted at %4"))
-                      .arg(disk.device, bytesText(disk.size), disk.filesystem, disk.mountPoint),
-                  disk.host);
-    return lines.lines(QStringLiteral("%2: %1"));
-}
-
 /// With %1 for the cluster.
 QString headlinePattern(const Plan &plan, bool exists, const std::optional<ClusterRecord> &record)
 {
@@ -273,6 +262,17 @@ QStringList newAccessLines(const PlanSummary &summary)
     QStringList lines;
     std::ranges::transform(summary.newAccess, std::back_inserter(lines), newAccessText);
     return lines;
+}
+
+QStringList diskLines(const std::vector<DiskToFormat> &disks)
+{
+    LinesByHost lines;
+    for (const DiskToFormat &disk : disks)
+        lines.add((disk.hasData ? SummaryText::tr("%1 (%2, contains data that will be erased) as %3, mounted at %4")
+                                : SummaryText::tr("%1 (%2, blank) as %3, mounted at %4"))
+                      .arg(disk.device, bytesText(disk.size), disk.filesystem, disk.mountPoint),
+                  disk.host);
+    return lines.lines(QStringLiteral("%2: %1"));
 }
 
 std::vector<SummarySection> sectionsOf(const PlanSummary &summary)

@@ -83,5 +83,6 @@ struct SummarySection {
 
 /// The whole summary as plain text in two columns.
 [[nodiscard]] QString summaryText(const PlanSummary &summary);
+[[nodiscard]] QStringList diskLines(const std::vector<DiskToFormat> &disks);
 
 } // namespace howdah

@@ -111,6 +111,9 @@ Result<> addMemberAnswer(AccessReport &report, const QString &host, const QByteA
     const QJsonObject owners = answer->value(u"databases").toObject();
     for (auto it = owners.begin(); it != owners.end(); ++it)
         report.owners.insert(printableName(it.key()), printableName(it->toString()));
+    const QJsonObject sizes = answer->value(u"sizes").toObject();
+    for (auto it = sizes.begin(); it != sizes.end(); ++it)
+        report.sizes.insert(printableName(it.key()), std::clamp<qint64>(it->toInteger(), 0, qint64{1} << 52));
     const QJsonObject logins = answer->value(u"logins").toObject();
     report.logins.emplace();
     for (auto it = logins.begin(); it != logins.end(); ++it) {

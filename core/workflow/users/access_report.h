@@ -40,6 +40,7 @@ struct AccessReport {
     QStringList poolerRules{};
     std::optional<QStringList> clientNetworks{}; ///< of the last deployment; absent if no member has its record
     QMap<QString, Error> failures{};             ///< by host; its sessions are missing
+    QMap<QString, qint64> sizes{};               ///< of all databases, in bytes; empty if they could not be measured
 };
 
 /// Queries every member and pooler, and changes nothing. `database`: one to report besides those of the project.

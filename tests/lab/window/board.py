@@ -76,19 +76,15 @@ class Board:
         self.person.press(action)
 
     def carry_out(self, button, seconds=90):
-        """Presses the dialog's action button, and returns the result that the Operations panel shows."""
+        """Presses the dialog's action button, and returns the result."""
         dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
         title = plain(dialog.name)
         self.person.press(button)
         self.await_that("the dialog closes", lambda: self.person.look((pyatspi.ROLE_DIALOG,), title) is None, 20)
-        panel = self.person.search(lambda node: plain(node.name) == "Operations" and node.getRole() not in BUTTON, "the Operations panel")
-        for _ in looks(seconds):
-            said = next((plain(node.name) for node in self.person.walk(panel)
-                         if plain(node.name).startswith(("Done after", "Done:", "Backed up", "Scheduled", "Not confirmed")) and showing(node)), None)
-            if said:
-                self.person.press("Close the Operations panel")
-                return said
-        raise Lost(f"\"{button}\" came to no end within {seconds} s:\n{self.person.screen()}")
+        said = self.person.await_success(seconds, (": done after ", "Backed up", "Scheduled", "Not confirmed"))
+        if self.person.sees("Close the Operations panel"):
+            self.person.press("Close the Operations panel")
+        return said
 
     # --- the table ---------------------------------------------------------------------------------------------------------------
 

@@ -21,7 +21,7 @@ def recover(person, work):
     person.await_step("Restore the last working settings on", 90)
     person.picture(work / "recover.png")
     result = Board(person).carry_out("Recover", 240)
-    if not result.startswith("Done"):
+    if ": done after " not in result:
         raise Lost(f'the recovery ended with "{result}"')
 
 

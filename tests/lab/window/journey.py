@@ -21,7 +21,7 @@ from stores import PASSPHRASE  # noqa: E402
 from witness import Witness  # noqa: E402
 
 DEPLOYED = "Deploy, OK, healthy, verified"
-HEALTHY = "All members are running and all hosts are reachable."
+HEALTHY = "Healthy"
 NEW_PASSWORD = "fakerotatedpassword4711"
 
 
@@ -194,8 +194,7 @@ class Journey:
     def await_deployment(self, seconds):
         """On a running cluster, it appears in Monitor's Operations panel."""
         self.person.find(BUTTON, "Stop…")
-        self.person.await_text("journey is running and verified", seconds)
-        self.person.press("Close the Operations panel")
+        self.person.await_success(seconds)
 
     def deploy_new_host(self, name, *changes):
         """From the open Add replica or Replace host dialog to a healthy cluster."""
@@ -222,7 +221,7 @@ class Journey:
         Board(p).await_card(name, "streaming", 30)
 
     def add_replica(self):
-        self.person.press("Add replica", exact=False)
+        self.person.menu("Cluster", "Add replica…")
         self.deploy_new_host("pg4", "Changes: Add replica pg4")
         self.person.picture(self.work / "monitor.png")
         self.tell("pg4 was added as a replica, and every member has all rows")

@@ -39,7 +39,7 @@ def adopt_database(person, work):
     person.press("Add to the project")
     person.press("Apply changes…")
     apply(person, work / "apply-adoption.png", "Apply")
-    person.await_text("is running and verified", 300)
+    person.await_success(300)
 
 
 def raise_connections(person, work):
@@ -49,7 +49,7 @@ def raise_connections(person, work):
     person.type("\n250\n")
     person.press("Apply changes…")
     apply(person, work / "apply-parameter.png", "Apply and restart")
-    person.await_text("Done after", 400)
+    person.await_success(400, [": done after "])
 
 
 def main(howdah, work, project, secrets, known_hosts):

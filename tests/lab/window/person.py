@@ -147,6 +147,10 @@ class Person:
         if not self.sees(text, patience):
             raise Lost(f"\"{text}\" did not appear within {patience} s. What is on the screen:\n{self.screen()}")
 
+    def await_success(self, patience, words=("Applied: ", ": done and verified", ": done after ")):
+        """Returns the line of a run that has succeeded, from the status bar or the Operations panel."""
+        return plain(self.search(lambda node: any(word in node.name for word in words), "a success", patience).name)
+
     # --- doing -----------------------------------------------------------------------------------------------------------------
 
     def act(self, node):

@@ -35,7 +35,7 @@ class Questions:
         p = self.person
         p.find((), "Read-only: off")
         p.press("Monitor")
-        p.await_text("4 of 4 hosts responding", 60)
+        p.await_text(" is the leader.", 60)
         p.act(p.find((), f"{self.leader}, Leader", exact=False))
 
     def activity(self):

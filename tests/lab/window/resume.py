@@ -25,8 +25,7 @@ def main(howdah, work, project, secrets, known_hosts, kind):
                 raise Lost("the Review of a first deployment reports reduced access")
             person.press("Deploy…")
             person.press("Deploy now")
-            person.await_text("is running and verified", 600)
-            person.await_text("healthy", 60)
+            person.await_success(600, ["is running and verified", ": done and verified", "Applied: "])
         else:
             person.press("Resume upgrade…")
             person.press("Continue")

@@ -17,7 +17,7 @@ from program import Program  # noqa: E402
 
 def add(person, picture, cluster, peer, reopen):
     lab = json.loads((pathlib.Path(sys.argv[2]).parent / "lab.json").read_text())
-    person.menu("Sites", "Add standby site…")
+    person.menu("Cluster", "Add standby site…")
     person.write("Cluster name", peer)
     picture("add")
     person.press("Enter its hosts")
@@ -116,7 +116,7 @@ def main(howdah, work, project, secrets, known_hosts, peer, *actions):
     program.start("--secrets", secrets, project)
     try:
         person.press("Monitor")
-        person.await_text("All members are running" if "add" in actions else "Primary site", 120)
+        person.await_text("Healthy" if "add" in actions else "Primary site", 120)
         for action in actions:
             picture(f"before-{action}")
             task = {"add": add, "update": update_both, "rebuild": rebuild, "switch": switch}[action]

@@ -75,7 +75,7 @@ def replace(person, program, project, secrets, address):
     """The last replica, which is running."""
     program.start("--secrets", secrets, project)
     person.press("Monitor")
-    person.await_text("3 of 3 hosts responding", 90)
+    person.await_text(" is the leader.", 90)
     Board(person).select("pg3")
     person.menu("Cluster", "Replace host…")
     person.write("Address", address + "\n")
@@ -90,7 +90,7 @@ def replace(person, program, project, secrets, address):
     person.await_step("pg4 becomes an etcd member in its place", 90)
     person.picture(program.work / "replace-removal.png")
     person.press("Remove host")
-    person.await_text("was removed from cluster", 300)
+    person.await_success(300, ["was removed from cluster", ": done and verified"])
 
 
 def restart(person, program, project, secrets):
@@ -103,7 +103,7 @@ def restart(person, program, project, secrets):
     person.await_step("Restart order:", 30)
     person.picture(program.work / "restart-preview.png")
     person.press("Restart")
-    person.await_text("Done after", 240)
+    person.await_success(240, [": done after "])
 
 
 def decommission(person, program, project, secrets, cluster):

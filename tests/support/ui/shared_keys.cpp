@@ -82,15 +82,14 @@ QStringList keysToNowhere(const QWidget &window)
 QStringList menuTitles()
 {
     QStringList titles;
-    for (const char *title :
-         {"&File", "&Edit", "&View", "&Cluster", "&Member", "&Backups", "Sites", "Maintenance", "&Help"})
+    for (const char *title : {"&File", "&Edit", "&Cluster", "&Member", "&Backups", "Sites", "Maintenance", "&Help"})
         titles << QCoreApplication::translate("howdah::ui::MainMenu", title);
     return titles;
 }
 
 QStringList footerTexts()
 {
-    return {QCoreApplication::translate("howdah::ui::SetupView", "Bac&k: %1"),
+    return {QCoreApplication::translate("howdah::ui::SetupView", "Bac&k"),
             QCoreApplication::translate("howdah::ui::SetupView", "&Next: %1")};
 }
 

@@ -15,7 +15,7 @@ class History : public testing::Test {
 protected:
     QTemporaryDir folder_;
     HistoryFile file_{folder_.filePath("new/pg1.figures")};
-    const std::vector<Reading> two_{{start + 15, 15, {10, 3, std::nullopt, 0, 40, 1}},
+    const std::vector<Reading> two_{{start + 15, 15, {10, 3, std::nullopt, 0, 40, 1, 25, 60, 5}},
                                     {start + 30, 15, {30, 2, std::nullopt, 0, 40, 1}}};
 };
 

@@ -43,6 +43,24 @@ TEST_F(MeterOfALeader, GuessesNothingAcrossAPromotionAResetAPauseOrARestart)
     EXPECT_EQ((*look(5005, 800, 9000))[Figure::Transactions], std::nullopt);
 }
 
+TEST_F(MeterOfALeader, ReportsTheLoadOfTheHostButNotAcrossAReboot)
+{
+    const auto load = [&](qint64 when, const QByteArray &cpu, const QByteArray &busy) {
+        cluster_.facts["pg1"].load = parseHostLoad("cpu  " + cpu
+                                                       + "\nMemTotal: 1000 kB\nMemAvailable:  250 kB\n"
+                                                         "   7 0 loop0 1 0 1 0 1 0 1 0 0 "
+                                                       + busy + "0 0\n 254 16 vdb 1 0 1 0 1 0 1 0 0 " + busy + " 0\n",
+                                                   when * 1000);
+        return look(when, 0, 0).value_or(Reading());
+    };
+    EXPECT_EQ(load(1000, "100 0 100 700 100 0 0 0 50 0", "500")[Figure::Cpu], std::nullopt);
+    const Reading reading = load(1010, "300 0 200 1200 200 0 0 100 250 0", "2500");
+    EXPECT_EQ(reading[Figure::Cpu], 40);
+    EXPECT_EQ(reading[Figure::Memory], 75);
+    EXPECT_EQ(reading[Figure::DiskBusy], 20);
+    EXPECT_EQ(load(1020, "1 0 1 7 1 0 0 0 0 0", "5")[Figure::Cpu], std::nullopt);
+}
+
 TEST_F(MeterOfALeader, TellsTheDiskOfAServerThatIsDown)
 {
     cluster_.facts["pg1"].live.reset();

@@ -1,5 +1,6 @@
 """A real server and pgBackRest with two repositories, of which one fails."""
 
+import pathlib
 import re
 import shutil
 import subprocess
@@ -18,6 +19,13 @@ for _ in range(1500):
     watch.run(True, True)
     time.sleep(0.1)
 """
+
+
+def environment_of(process):
+    try:
+        return (process / "environ").read_bytes()
+    except OSError:
+        return b""
 
 
 @pytest.mark.parametrize("down, mode", [(1, "a-rwx"), (2, "-R a-w")])
@@ -61,3 +69,6 @@ def test_the_working_repository_stays_current_and_the_other_catches_up(start_mem
     finally:
         watch.kill()
         watch.wait()
+        member.stop("immediate")
+        # pgBackRest's asynchronous process outlives the server, and would write into the directory while it is removed.
+        await_true(lambda: not any(str(home).encode() in environment_of(process) for process in pathlib.Path("/proc").glob("[0-9]*")))

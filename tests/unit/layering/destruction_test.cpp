@@ -297,8 +297,7 @@ TEST(Destruction, ThereIsNoWayPastTheGuard)
     expectOnlyIn(QStringLiteral(R"(\brunCommand\((?!const ))"), {QStringLiteral("core/run/engine/step_runner.cpp")});
     expectOnlyIn(QStringLiteral(R"(Consent::typed\()"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("app/howdahctl/terminal/agreement.cpp"),
-                  QStringLiteral("ui/monitor/operations/operation_frame.cpp"),
-                  QStringLiteral("ui/wizard/review/review_page.cpp")});
+                  QStringLiteral("ui/monitor/operations/operation_frame.cpp")});
     expectOnlyIn(QStringLiteral(R"(\bagreed_ =)"),
                  {QStringLiteral("core/base/guard.cpp"), QStringLiteral("ui/window/flows/deploy_flow.cpp")});
 }

@@ -56,7 +56,14 @@ void QuestionStack::offerOtherAccess()
 
 void QuestionStack::follow()
 {
-    const std::vector<Question> questions = on_ ? interaction_->questions() : std::vector<Question>();
+    // A dialog above this window asks its questions itself.
+    const QWidget *modal = QApplication::activeModalWidget();
+    const auto *above = modal != nullptr && modal != window() ? modal->findChild<QuestionStack *>() : nullptr;
+    const bool isCovered = above != nullptr && above->interaction_ == interaction_;
+    if (isCovered)
+        connect(above, &QObject::destroyed, this, &QuestionStack::follow,
+                static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::UniqueConnection));
+    const std::vector<Question> questions = on_ && !isCovered ? interaction_->questions() : std::vector<Question>();
     const int count = static_cast<int>(questions.size());
     if (!questions.empty()) {
         // A card that is being answered stays as it is; only its place in the row may be another.

@@ -11,11 +11,11 @@
 #include "ui/monitor/activity/session_tree.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/text.h"
 
 #include <QCheckBox>
 #include <QComboBox>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QVBoxLayout>
 
@@ -299,19 +299,13 @@ void ActivityTab::askToEnd(SessionEnd how)
         return;
     const ServerSession session = *found;
     const bool cancels = how == SessionEnd::CancelQuery;
-    auto *question = new QMessageBox(QMessageBox::Warning, tr("Activity on %1").arg(member()),
-                                     cancels ? tr("Cancel the current query of session %1?").arg(whoText(session))
-                                             : tr("Terminate session %1?").arg(whoText(session)),
-                                     QMessageBox::Cancel, this);
-    question->setTextFormat(Qt::PlainText);
-    question->setInformativeText((cancels ? tr("The query fails with an error. The session stays connected.")
-                                          : tr("Any open transaction is rolled back and the client is disconnected."))
-                                 + QStringLiteral("\n\n") + session.query.left(400));
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *go =
-        question->addButton(cancels ? tr("Cancel &query") : tr("T&erminate session"), QMessageBox::DestructiveRole);
-    go->setProperty("tone", QStringLiteral("danger"));
-    question->setDefaultButton(QMessageBox::Cancel);
+    const QString effect = cancels ? tr("The query fails with an error. The session stays connected.")
+                                   : tr("Any open transaction is rolled back and the client is disconnected.");
+    auto *question = new Confirmation(
+        tr("Activity on %1").arg(member()),
+        (cancels ? tr("Cancel the current query of session %1?") : tr("Terminate session %1?")).arg(whoText(session)),
+        effect + QStringLiteral("\n\n") + session.query.left(400), this);
+    QPushButton *go = question->addAnswer(cancels ? tr("Cancel &query") : tr("T&erminate session"), true);
     connect(go, &QPushButton::clicked, this, [this, host = member(), session, how] { end(host, session, how); });
     question->open();
 }

@@ -2,7 +2,6 @@
 
 #include "core/project/monitoring/monitoring.h"
 #include "ui/theme/fonts.h"
-#include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
 #include <QToolButton>
@@ -11,12 +10,9 @@ namespace howdah::ui {
 
 AlertingNote::AlertingNote(const ProjectDocument &document, QWidget *parent) : QWidget(parent)
 {
-    auto *text = new ElidedLabel(tr("Alerts are raised only while Howdah is open."), Qt::ElideRight);
-    text->setFont(captionFont());
-    text->setForegroundRole(QPalette::PlaceholderText);
     auto *link = new QToolButton;
     link->setText(tr("Set up alerting"));
-    link->setToolTip(text->text());
+    link->setToolTip(tr("Alerts are raised only while Howdah is open."));
     link->setAutoRaise(true);
     link->setFocusPolicy(Qt::TabFocus);
     link->setCursor(Qt::PointingHandCursor);
@@ -25,8 +21,6 @@ AlertingNote::AlertingNote(const ProjectDocument &document, QWidget *parent) : Q
     link->setFont(underlined);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
-    row->setSpacing(2);
-    row->addWidget(text);
     row->addWidget(link);
     connect(link, &QToolButton::clicked, this, &AlertingNote::setupRequested);
     const auto follow = [this, &document] {

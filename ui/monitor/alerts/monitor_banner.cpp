@@ -123,6 +123,8 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     resume_->setProperty("changesHosts", true);
     auto *row = new QHBoxLayout;
     row->setSpacing(10);
+    row->addStrut(resume_->sizeHint().height()); // the tabs below stay in place when a button appears
+    whatIf_->setMinimumHeight(fontMetrics().height());
     row->addWidget(chip_);
     row->addWidget(finding_, 1);
     row->addWidget(resume_);
@@ -140,7 +142,7 @@ MonitorBanner::MonitorBanner(QWidget *parent)
     connect(resume_, &QPushButton::clicked, this, &MonitorBanner::resumeRequested);
 }
 
-void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt, bool hasNews)
+void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &resumesAt)
 {
     bool resumable = std::ranges::any_of(picture.findings, &MonitorFinding::resumable);
     chip_->setChip(bannerChip(picture));
@@ -151,12 +153,10 @@ void MonitorBanner::setPicture(const ClusterPicture &picture, const QDateTime &r
     finding_->setText(!picture.headline.isEmpty() ? picture.headline
                       : !all.isEmpty()            ? all.first()
                       : picture.waiting           ? tr("Waiting for the hosts to respond.")
-                                                  : tr("All members are running and all hosts are reachable."));
+                                                  : tr("%1 is the leader.").arg(picture.leader));
     finding_->setAccessibleDescription(all.join(QLatin1Char('\n')));
     chip_->setToolTip(all.join(QLatin1Char('\n')));
     whatIf_->setText(secondLine(picture, resumesAt));
-    whatIf_->setVisible(!whatIf_->text().isEmpty()
-                        && !(hasNews && whatIf_->text() == picture.whatIf && !picture.whatIfIsBad));
     const std::optional<Alert> offered = alertToOffer(picture);
     // Resuming would discard the rows that only the second primary has.
     resumable = resumable && !(offered && offered->kind == AlertKind::SecondWriter);

@@ -17,7 +17,7 @@ public:
     explicit MonitorBanner(QWidget *parent = nullptr);
 
     /// `resumesAt`: when a pause was promised to end, UTC; invalid = it was not. News takes the place of the forecast.
-    void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {}, bool hasNews = false);
+    void setPicture(const ClusterPicture &picture, const QDateTime &resumesAt = {});
     [[nodiscard]] QString text() const;
     void setAllowed(bool resume); ///< may what the banner offers be asked for?
 

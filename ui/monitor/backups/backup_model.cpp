@@ -65,13 +65,15 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
     switch (role) {
     case Qt::TextAlignmentRole:
         return isNumber(index.column()) ? QVariant(Qt::AlignRight | Qt::AlignVCenter) : QVariant();
-    case CodeRole: return index.column() == Label || index.column() == Wal;
+    case CodeRole: return index.column() == Label;
     case StateRole:
         return index.column() == Finished && backup->failed ? QVariant::fromValue(State::Problem) : QVariant();
     case ChipsRole:
         return index.column() == Type ? QVariant::fromValue(QList<Chip>{Chip{typeText(index.row()), Tone::Neutral}})
                                       : QVariant();
-    case Qt::ToolTipRole: return backup->failed ? tr("pgBackRest found page checksum errors") : backup->label;
+    case Qt::ToolTipRole:
+        return backup->failed ? tr("pgBackRest found page checksum errors")
+                              : tr("Required WAL: %1 to %2").arg(backup->walFrom, backup->walTo);
     case Qt::DisplayRole: break;
     default: return {};
     }
@@ -84,10 +86,6 @@ QVariant BackupModel::data(const QModelIndex &index, int role) const
         return backup->started > 0 ? durationText((backup->stopped - backup->started) * 1000) : QStringLiteral("–");
     case Size: return sizeText(backup->databaseSize);
     case Stored: return sizeText(backup->repositorySize);
-    case Wal:
-        return backup->walFrom == backup->walTo
-                   ? backup->walFrom
-                   : QStringLiteral("%1 … %2").arg(backup->walFrom, backup->walTo.right(8));
     default: return {};
     }
 }
@@ -107,7 +105,6 @@ QVariant BackupModel::headerData(int section, Qt::Orientation orientation, int r
     case Took: return tr("Duration");
     case Size: return tr("Database");
     case Stored: return tr("In repository");
-    case Wal: return tr("Required WAL");
     default: return {};
     }
 }

@@ -11,7 +11,7 @@ class BackupModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Finished, Type, Label, Took, Size, Stored, Wal, Count };
+    enum Column { Finished, Type, Took, Size, Stored, Label, Count };
 
     explicit BackupModel(QObject *parent = nullptr) : QAbstractTableModel(parent) {}
 

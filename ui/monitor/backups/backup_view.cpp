@@ -1,6 +1,8 @@
 #include "ui/monitor/backups/backup_view.h"
 
 #include "core/base/moment.h"
+#include "core/cluster/status/next_backup.h"
+#include "core/cluster/status/restore_estimate.h"
 #include "core/workflow/restore/point_in_time/restorable_stretches.h"
 #include "ui/monitor/alerts/event_lanes.h"
 #include "ui/monitor/backups/backup_model.h"
@@ -9,12 +11,12 @@
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
 #include <QHeaderView>
 #include <QPushButton>
-#include <QStackedWidget>
 #include <QTableView>
 #include <QVBoxLayout>
 
@@ -31,69 +33,57 @@ std::vector<LeftBranch> leftBranchesOf(const ClusterMonitor &monitor)
     return leftBranches(monitor.facts().value(monitor.status().leader).patroniHistory.value_or(QJsonArray()));
 }
 
-Chip untilChip(const Restorable &found, const std::vector<Alert> &alerts, qint64 now)
+/// Why the newest commits cannot be restored; absent if they can.
+std::optional<std::pair<State, QString>> archiveFault(const Restorable &found, const std::vector<Alert> &alerts)
 {
     const QString until = momentText(found.until);
     if (!found.missing.isEmpty())
-        return stateChip(State::Problem,
-                         BackupView::tr("Restorable only up to %1: WAL %2 is missing").arg(until, found.missing));
+        return {
+            {State::Problem, BackupView::tr("Restorable only up to %1: WAL %2 is missing").arg(until, found.missing)}};
     if (!found.archiving)
-        return stateChip(State::Problem,
-                         BackupView::tr("Restorable only up to %1: WAL %2 is not archived").arg(until, found.waitsFor));
-    // Archiving that hangs has no file that failed; a cluster that writes nothing has an old WAL, and is well.
+        return {{State::Problem,
+                 BackupView::tr("Restorable only up to %1: WAL %2 is not archived").arg(until, found.waitsFor)}};
+    // Archiving that hangs has no file that failed. A cluster that writes nothing has old WAL, which is no fault.
     if (const auto late = std::ranges::find(alerts, AlertKind::Archiving, &Alert::kind); late != alerts.end())
-        return stateChip(late->level == AlertLevel::Problem ? State::Problem : State::Warning,
-                         BackupView::tr("Restorable only up to %1: WAL archiving is delayed").arg(until));
-    const qint64 old = std::max<qint64>(0, now - found.until.toMSecsSinceEpoch());
-    return stateChip(State::Ok, BackupView::tr("Restorable up to %1, %2 ago").arg(until, durationText(old)));
+        return {{late->level == AlertLevel::Problem ? State::Problem : State::Warning,
+                 BackupView::tr("Restorable only up to %1: WAL archiving is delayed").arg(until)}};
+    return std::nullopt;
+}
+
+QString outlookText(const ClusterMonitor &monitor, const QDateTime &now)
+{
+    const std::optional<RestoreEstimate> estimate = fastestRestoreEstimate(monitor.status());
+    const QDateTime next = nextBackup(monitor.project(), monitor.facts().value(monitor.status().leader));
+    return (estimate ? BackupView::tr("A restore takes %1.").arg(restoreTimeText(*estimate))
+                     : BackupView::tr("A restore test measures how long a restore takes."))
+           + (next > now ? u' ' + BackupView::tr("Next backup: %1.").arg(clockText(next, now)) : QString());
 }
 
 } // namespace
 
 BackupView::BackupView(Workspace &workspace, QWidget *parent)
-    : Page(tr("Backups"), tr("Backups in the repository and the time range available for point-in-time recovery."),
-           parent),
+    : Page({}, {}, parent),
       workspace_(workspace),
       backUp_(new QPushButton(icon(QStringLiteral("backup")), tr("Back up &now…"))),
-      point_(new QPushButton(tr("Create restore p&oint…"))),
       restore_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Point-in-time &recovery…"))),
-      settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Schedule and repository…"))),
-      until_(new ChipLabel),
-      since_(new ChipLabel),
-      count_(new ChipLabel),
+      settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Settings…"))),
+      head_(new SummaryHead({settings_, restore_, backUp_})),
       tests_(new RestoreTestBar),
       kit_(new QWidget),
-      stack_(new QStackedWidget),
-      none_(textLabel()),
-      setUp_(new QPushButton(tr("Set &up backups…"))),
+      list_(new QWidget),
       lanes_(new EventLanes({EventLane::Leader, EventLane::Backups, EventLane::Restorable})),
       model_(new BackupModel(this)),
       table_(new QTableView),
       chosen_(textLabel())
 {
     setAccessibleName(tr("Backups"));
-    for (QPushButton *changing : {backUp_, point_, restore_})
+    for (QPushButton *changing : {backUp_, restore_})
         changing->setProperty("changesHosts", true);
-    addToHead(settings_);
-    addToHead(restore_);
-    addToHead(backUp_);
-    auto *chips = new QHBoxLayout;
-    chips->setSpacing(8);
-    chips->addWidget(since_);
-    chips->addWidget(count_);
-    chips->addStretch(1);
-    auto *copies = new QPushButton(icon(QStringLiteral("document-open")), tr("&Kept copies…"));
-    connect(copies, &QPushButton::clicked, this, &BackupView::copiesRequested);
-    connect(point_, &QPushButton::clicked, this, &BackupView::pointRequested);
-    chips->addWidget(point_);
-    chips->addWidget(copies);
-    body()->addWidget(until_, 0, Qt::AlignLeft); // a line of its own: it may have a cause to tell
-    body()->addLayout(chips);
+    body()->addWidget(head_);
     body()->addWidget(tests_);
     addKitWarning();
 
-    auto *time = new Card(tr("Recent history"));
-    time->setNote(tr("leaders, backups and restorable time ranges"));
+    auto *time = new Card;
     time->fill(lanes_);
     table_->setModel(model_);
     table_->setItemDelegate(new CellDelegate(table_));
@@ -105,23 +95,16 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     table_->setAccessibleName(tr("Backups in the repository, newest first"));
     table_->horizontalHeader()->setHighlightSections(false);
     table_->horizontalHeader()->setStretchLastSection(true);
-    auto *list = new Card(tr("Backups in the repository"));
+    auto *list = new Card;
     list->fill(table_);
-    auto *full = new QWidget;
-    auto *column = new QVBoxLayout(full);
+    auto *column = new QVBoxLayout(list_);
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(10);
     column->addWidget(time);
     column->addWidget(list, 1);
     column->addWidget(chosen_);
-    auto *empty = new QWidget;
-    auto *message = new QVBoxLayout(empty);
-    message->addWidget(none_);
-    message->addWidget(setUp_, 0, Qt::AlignLeft);
-    message->addStretch(1);
-    stack_->addWidget(full);
-    stack_->addWidget(empty);
-    body()->addWidget(stack_, 1);
+    body()->addWidget(list_, 1);
+    body()->addStretch(0);
 
     connect(backUp_, &QPushButton::clicked, this, &BackupView::backupRequested);
     connect(tests_, &RestoreTestBar::testRequested, this, &BackupView::testRequested);
@@ -130,7 +113,6 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
         table_->clearSelection(); // the next restore begins with the moment that this one tries
     });
     connect(settings_, &QPushButton::clicked, this, &BackupView::settingsRequested);
-    connect(setUp_, &QPushButton::clicked, this, &BackupView::settingsRequested);
     connect(table_->selectionModel(), &QItemSelectionModel::currentRowChanged, this, &BackupView::showChosen);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this] {
         if (isVisible())
@@ -143,14 +125,13 @@ void BackupView::addKitWarning()
 {
     auto *chip = new ChipLabel;
     chip->setChip(stateChip(State::Warning, tr("No recovery kit has been saved on this computer")));
-    QLabel *reason = mutedLabel(tr("A kit rebuilds the cluster if this computer and the hosts are lost."));
-    reason->setWordWrap(true);
+    chip->setToolTip(tr("A kit rebuilds the cluster if this computer and the hosts are lost."));
     auto *save = new QPushButton(tr("Save recovery kit…"));
     connect(save, &QPushButton::clicked, this, &BackupView::kitRequested);
     auto *row = new QHBoxLayout(kit_);
     row->setContentsMargins(0, 0, 0, 0);
     row->addWidget(chip);
-    row->addWidget(reason, 1);
+    row->addStretch(1);
     row->addWidget(save);
     kit_->setObjectName(QStringLiteral("kitMissing"));
     kit_->hide();
@@ -179,21 +160,13 @@ void BackupView::refresh()
                         : !exists                           ? tr("No backup repository is configured")
                         : monitor.status().leader.isEmpty() ? tr("The cluster has no leader")
                                                             : QString();
-    for (QPushButton *button : {backUp_, point_}) {
-        button->setEnabled(why.isEmpty());
-        button->setToolTip(why);
-    }
+    backUp_->setEnabled(why.isEmpty());
+    backUp_->setToolTip(why);
     restore_->setEnabled(why.isEmpty() && any);
     restore_->setToolTip(why.isEmpty() && !any ? tr("No backups found") : why);
-    none_->setText(!exists                 ? tr("Backups are not set up.")
-                   : !monitor.hasAnswers() ? tr("Waiting for the hosts to respond.")
-                   : !monitor.status().repositoryRead
-                       ? tr("Could not read the repository, so the list of backups is unavailable.")
-                       : tr("The repository has no backups yet, so there is nothing to restore."));
-    setUp_->setVisible(!exists);
     kit_->setVisible(isKitMissing_ && exists && !monitor.project().isForeign());
-    stack_->setCurrentIndex(exists && any ? 0 : 1);
-    showChips(now);
+    list_->setVisible(exists && any);
+    showSummary();
     tests_->refresh(monitor, readOnly_);
     const int before = model_->rowCount();
     model_->setBackups(monitor.status().backups, monitor.status().earlierBackups);
@@ -225,42 +198,42 @@ QDateTime BackupView::chosenMoment() const
     return backup == nullptr ? QDateTime() : QDateTime::fromSecsSinceEpoch(backup->stopped, Qt::UTC);
 }
 
-void BackupView::showChips(qint64 now)
+void BackupView::showSummary()
 {
     const ClusterMonitor &monitor = workspace_.monitor;
     const Restorable found = restorable(monitor.status(), monitor.facts());
-    for (ChipLabel *chip : {until_, since_, count_})
-        chip->setVisible(found.since.isValid());
-    if (!found.since.isValid())
-        return;
-    until_->setChip(untilChip(found, monitor.alerts(), now));
-    const auto gaps = static_cast<int>(restorableGaps(found, leftBranchesOf(monitor)).size());
-    const QString since = momentText(found.since);
-    since_->setChip(gaps == 0 ? stateChip(State::Ok, tr("Since %1").arg(since))
-                              : stateChip(State::Warning,
-                                          tr("Since %1, with %n gap(s) left by a restore", nullptr, gaps).arg(since)));
-    if (!found.gaps.empty())
-        since_->setChip(stateChip(State::Warning, tr("Since %1, with gaps: WAL is missing").arg(since)));
-    count_->setChip(stateChip(
-        found.full > 0 ? State::Ok : State::Problem,
-        tr("%1 full, %2 differential, %3 incremental").arg(found.full).arg(found.differential).arg(found.incremental)));
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const QString since = clockText(found.since, now);
+    QStringList notes{outlookText(monitor, now)};
+    const bool hasGaps = !restorableGaps(found, leftBranchesOf(monitor)).empty() || !found.gaps.empty();
+    if (hasGaps)
+        notes.prepend(found.gaps.empty() ? tr("A restore has left a gap.") : tr("Missing WAL has left a gap."));
+    if (monitor.project().backup.type == RepositoryType::None)
+        head_->setSummary(State::Warning, tr("Backups are not set up."));
+    else if (!monitor.hasAnswers())
+        head_->setSummary(State::Waiting, tr("Waiting for the hosts to respond."));
+    else if (!found.since.isValid() && !monitor.status().repositoryRead)
+        head_->setSummary(State::Unknown, tr("Could not read the repository, so the list of backups is unavailable."));
+    else if (!found.since.isValid())
+        head_->setSummary(State::Problem, tr("The repository has no backup from which this cluster can be restored."));
+    else if (const auto fault = archiveFault(found, monitor.alerts()))
+        head_->setSummary(fault->first, fault->second, tr("Restorable from %1.").arg(since) + u' ' + notes.join(u' '));
+    else
+        head_->setSummary(hasGaps ? State::Warning : State::Ok,
+                          tr("Restorable from %1 to %2").arg(since, clockText(found.until, now)), notes.join(u' '));
 }
 
 void BackupView::showChosen()
 {
-    const BackupStatus *backup = model_->at(table_->currentIndex().row());
-    chosen_->setVisible(backup != nullptr);
-    if (backup == nullptr)
-        return;
-    const QString end = momentText(QDateTime::fromSecsSinceEpoch(backup->stopped));
-    chosen_->setText(backup->failed
+    const int row = table_->currentIndex().row();
+    const BackupStatus *backup = model_->at(row);
+    chosen_->setText(backup == nullptr ? QString()
+                     : backup->failed
                          ? tr("This backup contains pages with checksum errors. A restore uses it only on request.")
-                     : model_->isEarlier(table_->currentIndex().row())
+                     : model_->isEarlier(row)
                          ? tr("This backup is from before the major version changed. You can restore it as a copy, or "
                               "recover a table or database from it.")
-                         : tr("From this backup, you can restore to any time from %1 onward for which WAL is archived. "
-                              "This list does not detect missing WAL files; a restore test does.")
-                               .arg(end));
+                         : QString());
 }
 
 } // namespace howdah::ui

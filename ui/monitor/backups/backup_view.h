@@ -5,15 +5,14 @@
 
 class QLabel;
 class QPushButton;
-class QStackedWidget;
 class QTableView;
 
 namespace howdah::ui {
 
 class BackupModel;
-class ChipLabel;
 class EventLanes;
 class RestoreTestBar;
+class SummaryHead;
 
 /// To which moments the cluster's backups lead back, and the backups themselves.
 class BackupView final : public Page {
@@ -28,17 +27,15 @@ public:
 
 Q_SIGNALS:
     void backupRequested();
-    void pointRequested();
     void testRequested();
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
-    void copiesRequested();
     void kitRequested();
     void settingsRequested(); ///< schedule, retention, repository
 
 private:
     void addKitWarning();
-    void showChips(qint64 now);
+    void showSummary();
     void showChosen();
     [[nodiscard]] QDateTime chosenMoment() const;
 
@@ -46,17 +43,12 @@ private:
     bool readOnly_ = false;
     bool isKitMissing_ = false;
     QPushButton *backUp_;
-    QPushButton *point_;
     QPushButton *restore_;
     QPushButton *settings_;
-    ChipLabel *until_;
-    ChipLabel *since_;
-    ChipLabel *count_;
+    SummaryHead *head_;
     RestoreTestBar *tests_;
     QWidget *kit_;
-    QStackedWidget *stack_;
-    QLabel *none_;
-    QPushButton *setUp_;
+    QWidget *list_;
     EventLanes *lanes_;
     BackupModel *model_;
     QTableView *table_;

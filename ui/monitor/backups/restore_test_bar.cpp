@@ -5,10 +5,8 @@
 #include "core/cluster/status/restore_estimate.h"
 #include "core/cluster/status/restore_tests.h"
 #include "ui/widgets/chip.h"
-#include "ui/widgets/text.h"
 
 #include <QHBoxLayout>
-#include <QLabel>
 #include <QPushButton>
 #include <QTextDocument>
 #include <QVBoxLayout>
@@ -42,18 +40,12 @@ Chip restoreTestChip(const RestoreTestStatus &test, const std::vector<Alert> &al
 } // namespace
 
 RestoreTestBar::RestoreTestBar(QWidget *parent)
-    : QWidget(parent),
-      results_{new ChipLabel, new ChipLabel},
-      estimate_(mutedLabel()),
-      test_(new QPushButton(tr("&Test restore…")))
+    : QWidget(parent), results_{new ChipLabel, new ChipLabel}, test_(new QPushButton(tr("&Test restore…")))
 {
     test_->setProperty("changesHosts", true);
     auto *column = new QVBoxLayout;
     for (ChipLabel *result : results_)
         column->addWidget(result, 0, Qt::AlignLeft);
-    estimate_->setWordWrap(true);
-    estimate_->setTextFormat(Qt::PlainText);
-    column->addWidget(estimate_);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
     row->addLayout(column, 1);
@@ -74,16 +66,13 @@ void RestoreTestBar::refresh(const ClusterMonitor &monitor, bool readOnly)
         if (tests.size() > 1)
             chip.text = tr("Repository %1: %2").arg(QString::number(tests[i].repository), chip.text);
         results_[i]->setChip(chip);
-        const QString details = !last                                       ? QString()
-                                : last->result == RestoreTestResult::Passed ? restoreTestSummary(*last)
-                                                                            : restoreTestCause(*last);
+        const QString details = !last ? QString()
+                                : last->result == RestoreTestResult::Passed
+                                    ? restoreTestSummary(*last) + u'\n'
+                                          + restoreEstimateText(restoreEstimate(monitor.status(), tests[i].repository))
+                                    : restoreTestCause(*last);
         results_[i]->setToolTip(last ? Qt::convertFromPlainText(details, Qt::WhiteSpaceNormal) : details);
     }
-    const std::optional<RestoreEstimate> fastest = fastestRestoreEstimate(monitor.status());
-    estimate_->setText(
-        fastest && tests.size() > 1
-            ? tr("Repository %1: %2").arg(QString::number(fastest->repository), restoreEstimateText(fastest))
-            : restoreEstimateText(fastest));
     const QString running = runningRestoreTest(monitor.project(), monitor.facts());
     const QString why = readOnly                           ? tr("Read-only mode is on")
                         : !running.isEmpty()               ? tr("A restore test is running on %1").arg(running)

@@ -13,7 +13,7 @@ namespace howdah::ui {
 
 class ChipLabel;
 
-/// The last restore test of each repository, the time that a restore takes, and the button that runs a test.
+/// The last restore test of each repository, and the button that runs a test.
 class RestoreTestBar final : public QWidget {
     Q_OBJECT
 
@@ -27,7 +27,6 @@ Q_SIGNALS:
 
 private:
     std::array<ChipLabel *, 2> results_;
-    QLabel *estimate_;
     QPushButton *test_;
 };
 

@@ -13,6 +13,9 @@ QString figureText(Figure figure, double value)
     switch (figure) {
     case Figure::Wal: return sizeText(qRound64(value)) + QStringLiteral("/s");
     case Figure::Lag: return sizeText(qRound64(value));
+    case Figure::Cpu:
+    case Figure::Memory:
+    case Figure::DiskBusy:
     case Figure::Disk: return QStringLiteral("%1 %").arg(qRound64(value));
     default: return value < 10 ? QLocale().toString(std::round(value * 10) / 10) : QLocale().toString(qRound64(value));
     }
@@ -20,7 +23,7 @@ QString figureText(Figure figure, double value)
 
 double axisTop(Figure figure, double most)
 {
-    if (figure == Figure::Disk)
+    if (figure == Figure::Disk || figure >= Figure::Cpu)
         return 100;
     if (figure == Figure::Wal || figure == Figure::Lag)
         return std::exp2(std::ceil(std::log2(std::max(most, 1024.0))));

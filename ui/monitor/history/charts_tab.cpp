@@ -5,11 +5,13 @@
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/card.h"
+#include "ui/widgets/scrolled.h"
 #include "ui/widgets/text.h"
 
 #include <QEvent>
 #include <QGridLayout>
 #include <QListWidget>
+#include <QScrollArea>
 
 namespace howdah::ui {
 
@@ -34,11 +36,14 @@ constexpr ChartSpan chartSpans[] = {
 std::pair<QString, QString> chartWords(Figure figure)
 {
     switch (figure) {
-    case Figure::Transactions: return {ChartsTab::tr("Transactions"), ChartsTab::tr("per second, average")};
+    case Figure::Transactions: return {ChartsTab::tr("Transactions/s"), ChartsTab::tr("average")};
     case Figure::Sessions: return {ChartsTab::tr("Sessions"), ChartsTab::tr("peak")};
     case Figure::Wal: return {ChartsTab::tr("WAL written"), ChartsTab::tr("average")};
     case Figure::Lag: return {ChartsTab::tr("Replay lag"), ChartsTab::tr("peak")};
     case Figure::Disk: return {ChartsTab::tr("Disk used"), ChartsTab::tr("fullest data disk")};
+    case Figure::Cpu: return {ChartsTab::tr("CPU busy"), ChartsTab::tr("average")};
+    case Figure::Memory: return {ChartsTab::tr("Memory used"), ChartsTab::tr("peak, without the file cache")};
+    case Figure::DiskBusy: return {ChartsTab::tr("Disk I/O"), ChartsTab::tr("time that the busiest disk was working")};
     case Figure::Checkpoints: break;
     }
     return {ChartsTab::tr("Checkpoints"), ChartsTab::tr("completed")};
@@ -73,7 +78,7 @@ ChartsTab::ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper,
     head->addWidget(span_);
     head->addWidget(note_, 1);
     auto *middle = new QHBoxLayout;
-    middle->addLayout(makeCharts(), 1);
+    middle->addWidget(makeCharts(), 1);
     middle->addWidget(members_);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(12, 2, 12, 8);
@@ -98,22 +103,28 @@ void ChartsTab::stopPolling()
     again_.stop();
 }
 
-QLayout *ChartsTab::makeCharts()
+QWidget *ChartsTab::makeCharts()
 {
-    auto *grid = new QGridLayout;
-    for (const Figure figure : allFigures) {
+    constexpr int columns = 3;
+    auto *content = new QWidget;
+    auto *grid = new QGridLayout(content);
+    grid->setContentsMargins(0, 0, 0, 0);
+    std::array figures = allFigures;
+    std::rotate(figures.begin(), std::ranges::find(figures, Figure::Cpu), figures.end()); // the host's figures first
+    for (const Figure figure : figures) {
         const auto [title, note] = chartWords(figure);
         auto *chart = new TimeChart(figure);
         chart->setAccessibleName(title);
         auto *card = new Card(title);
-        card->setNote(note);
+        card->setToolTip(note);
+        chart->setMinimumSize(160, 80); // a low window scrolls
         card->body()->addWidget(chart, 1);
         const int place = grid->count();
-        grid->addWidget(card, place / 2, place % 2);
-        grid->setColumnStretch(place % 2, 1);
+        grid->addWidget(card, place / columns, place % columns);
+        grid->setColumnStretch(place % columns, 1);
         charts_.push_back(chart);
     }
-    return grid;
+    return scrolled(content);
 }
 
 ChartsTab::Found ChartsTab::readFiles(const Project &project, const ChartFrame &frame)

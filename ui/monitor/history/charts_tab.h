@@ -35,7 +35,7 @@ private:
     };
 
     [[nodiscard]] static Found readFiles(const Project &project, const ChartFrame &frame);
-    [[nodiscard]] QLayout *makeCharts();
+    [[nodiscard]] QWidget *makeCharts();
     void read();
     void showFound();
     void colorMembers();

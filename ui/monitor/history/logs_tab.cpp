@@ -10,6 +10,7 @@
 #include <QComboBox>
 #include <QLineEdit>
 #include <QPushButton>
+#include <QRegularExpression>
 #include <QVBoxLayout>
 
 #include <algorithm>
@@ -18,8 +19,12 @@ namespace howdah::ui {
 
 namespace {
 
-LineLevel severityOf(const QString &text)
+/// `before`: of the host's previous line, which DETAIL, STATEMENT and the like belong to.
+LineLevel severityOf(const QString &text, LineLevel before)
 {
+    static const QRegularExpression continued(QStringLiteral("\\b(DETAIL|HINT|QUERY|CONTEXT|STATEMENT):  |^\\t"));
+    if (text.contains(continued))
+        return before;
     if (text.contains(QLatin1String("WARNING")))
         return LineLevel::Warning;
     for (const char *word : {"ERROR", "FATAL", "PANIC", "CRITICAL", "Failed", "failed", "ALERT"}) {
@@ -246,7 +251,8 @@ void LogsTab::showLines(std::size_t first)
             lines.push_back(
                 {0, tr("Earlier entries from this host were not loaded"), LineLevel::Warning, LineMark::Note, host});
         const QString count = repeats == 0 ? QString() : QStringLiteral("(%1×) ").arg(repeats + 1);
-        lines.push_back({line.when, count + line.text, severityOf(line.text), LineMark::None, host});
+        levels_[host] = severityOf(line.text, levels_.value(host, LineLevel::Normal));
+        lines.push_back({line.when, count + line.text, levels_[host], LineMark::None, host});
     }
     log_->append(lines);
 }

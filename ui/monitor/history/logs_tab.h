@@ -5,6 +5,7 @@
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
 #include "ui/monitor/monitor_tab.h"
+#include "ui/widgets/viewers/log_buffer.h"
 
 #include <QTimer>
 
@@ -55,7 +56,8 @@ private:
     MergedLog merged_;
     RepeatFolder folder_;
     bool folds_ = true;
-    qint64 midnight_ = 0; ///< the end of the day of the last line that is shown
+    qint64 midnight_ = 0;            ///< the end of the day of the last line that is shown
+    QMap<quint8, LineLevel> levels_; ///< of each host's last line
     QTimer drain_;
     bool again_ = false;      ///< something else was chosen while hosts are read
     bool isComplete_ = false; ///< the lines up to until_ have been read, so they survive a visit to another tab

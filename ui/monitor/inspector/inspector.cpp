@@ -5,11 +5,13 @@
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/postgres/lsn.h"
+#include "core/project/availability/expected_failover.h"
 #include "ui/monitor/inspector/disk_bars.h"
 #include "ui/monitor/inspector/fact_grid.h"
 #include "ui/monitor/inspector/lag_chart.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/scrolled.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
@@ -46,14 +48,11 @@ Host listedHost(const MemberView &member)
     return host;
 }
 
-std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &picture, const MemberDetail &detail)
+std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &picture)
 {
     std::vector<FactRow> rows;
     const MemberView *leader = picture.member(picture.leader);
     const bool follows = member.runs && member.listed && !member.leads && !picture.leader.isEmpty();
-    rows.push_back({Inspector::tr("Role"), member.leads || !member.listed || member.takesWrites ? member.chip.text
-                                           : member.synchronous ? Inspector::tr("Replica, synchronous")
-                                                                : Inspector::tr("Replica, asynchronous")});
     rows.push_back({Inspector::tr("State"), follows && member.stateText == QLatin1String("streaming")
                                                 ? Inspector::tr("streaming from %1").arg(picture.leader)
                                                 : member.stateText});
@@ -65,10 +64,6 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
                         : leader->timeline == member.timeline
                             ? Inspector::tr("%1, same as the leader").arg(member.timeline)
                             : Inspector::tr("%1 (leader is on %2)").arg(member.timeline).arg(leader->timeline)});
-    const auto lsn = [](const std::optional<qint64> &at) { return at ? lsnText(*at) : QString(); };
-    rows.push_back({Inspector::tr("Written LSN"), lsn(detail.written), true});
-    rows.push_back({Inspector::tr("Received LSN"), lsn(detail.received), true});
-    rows.push_back({Inspector::tr("Replayed LSN"), lsn(detail.replayed), true});
     if (member.lag && !member.leads)
         rows.push_back(
             {Inspector::tr("Replay lag"),
@@ -77,8 +72,6 @@ std::vector<FactRow> memberRows(const MemberView &member, const ClusterPicture &
                  : sizeText(*member.lag)});
     if (member.lagTime && !member.leads)
         rows.push_back({Inspector::tr("Replay delay"), durationText(*member.lagTime)});
-    if (member.sessions)
-        rows.push_back({Inspector::tr("Sessions"), QString::number(*member.sessions)});
     if (!member.outOfRotation.isEmpty())
         rows.push_back({Inspector::tr("Read pool"), Inspector::tr("excluded: %1").arg(member.outOfRotation)});
     if (member.restartsAt.isValid())
@@ -103,7 +96,10 @@ FactRow slotRow(std::vector<SlotFact> all)
 
 std::vector<FactRow> programRows(const MemberDetail &detail)
 {
-    std::vector<FactRow> rows;
+    const auto lsn = [](const std::optional<qint64> &at) { return at ? lsnText(*at) : QString(); };
+    std::vector<FactRow> rows{{Inspector::tr("Written LSN"), lsn(detail.written), true},
+                              {Inspector::tr("Received LSN"), lsn(detail.received), true},
+                              {Inspector::tr("Replayed LSN"), lsn(detail.replayed), true}};
     QStringList programs;
     if (!detail.postgresVersion.isEmpty())
         programs << QStringLiteral("PostgreSQL %1").arg(detail.postgresVersion);
@@ -238,7 +234,12 @@ Inspector::Inspector(QWidget *parent)
     disks->addWidget(copies_);
     copies_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     copies_->setMinimumWidth(1); // a long path must not widen all
-    add({}, &versionSection_, nullptr)->addWidget(versions_);
+    QVBoxLayout *more = add({}, &versionSection_, nullptr);
+    auto *folded = new QWidget;
+    (new QVBoxLayout(folded))->addWidget(versions_);
+    folded->layout()->setContentsMargins(0, 0, 0, 0);
+    more->addWidget(new Fold(tr("More"), folded), 0, Qt::AlignLeft);
+    more->addWidget(folded);
     body->addStretch(1);
 
     layout->addWidget(scrolled(inside), 1);
@@ -328,15 +329,17 @@ void Inspector::showFacts(const ClusterPicture &picture, const ClusterMonitor &m
     std::vector<FactRow> versions;
     if (const MemberView *member = picture.member(host_); member != nullptr) {
         const MemberDetail detail = seen.facts ? memberDetail(*seen.facts, host_) : MemberDetail{};
-        const std::vector<FactRow> own = memberRows(*member, picture, detail);
+        const std::vector<FactRow> own = memberRows(*member, picture);
         rows.insert(rows.begin(), own.begin(), own.end());
         if (member->leads && seen.facts && seen.facts->live)
             rows.push_back(slotRow(seen.facts->live->risks.replicationSlots));
         versions = programRows(detail);
+        versions.push_back({tr("Failover timing"), titleOf(presetOf(monitor.status().patroni))});
+        versions.push_back({tr("Replication"), replicationModeText(monitor.status().patroni)});
     }
     for (const EtcdVoter &voter : picture.etcd.voters) {
         if (voter.name == host_)
-            rows.push_back({tr("etcd"), voter.text});
+            (rows.empty() ? rows : versions).push_back({tr("etcd"), voter.text});
     }
     const std::vector<CertificateStatus> &certificates = monitor.status().certificates;
     if (const auto first = std::ranges::find(certificates, host_, &CertificateStatus::host);
@@ -398,6 +401,7 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     lossSection_->setVisible((known && !picture.leader.isEmpty()) || couldLead);
     failover_->setVisible(couldLead);
     if (couldLead) {
+        loss_->show();
         lossTitle_->setText(tr("If %1 is promoted").arg(host_));
         loss_->setText(promotionLossText(picture.member(monitor.lastLeader()), *member));
         failover_->setText(tr("Fail over to %1…").arg(host_.size() > 18 ? tr("member") : host_));
@@ -411,10 +415,11 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     if (!sentence.isEmpty() && !beginsWithName)
         sentence[0] = sentence[0].toUpper();
     loss_->setText(sentence);
+    loss_->setVisible(loss.sentence != picture.whatIf || loss.candidates.empty()); // the banner has it
     std::vector<FactRow> rows;
     for (const CandidateVerdict &candidate : loss.candidates)
-        rows.push_back({candidate.member, candidate.can ? tr("eligible: %1").arg(candidate.reason)
-                                                        : tr("not eligible: %1").arg(candidate.reason)});
+        rows.push_back(
+            {candidate.member, candidate.can ? tr("can be promoted") : tr("not eligible: %1").arg(candidate.reason)});
     candidates_->setRows(rows);
 }
 
@@ -428,7 +433,8 @@ QString Inspector::asText() const
 {
     QStringList lines{host_, chip_->chip().text, where_->text()};
     for (const QLabel *label : findChildren<QLabel *>()) {
-        if (label->isVisibleTo(this) && label->accessibleName().contains(QLatin1String(": ")))
+        if (label->isVisibleTo(versions_->isAncestorOf(label) ? static_cast<const QWidget *>(versions_) : this)
+            && label->accessibleName().contains(QLatin1String(": ")))
             lines << label->accessibleName();
     }
     return lines.join(QLatin1Char('\n'));

@@ -218,6 +218,12 @@ void OperationFrame::showEvent(QShowEvent *event)
     appendFocusable(layout(), widgets);
     for (qsizetype i = 1; i < widgets.size(); ++i)
         setTabOrder(widgets[i - 1], widgets[i]);
+    // Near the top of its window, so that it can grow downward without moving.
+    if (!testAttribute(Qt::WA_Moved)) {
+        const QRect whole = screen()->availableGeometry();
+        const QRect around = parentWidget() != nullptr ? parentWidget()->window()->geometry() : whole;
+        move(std::max(whole.left(), around.center().x() - width() / 2), std::max(around.top(), whole.top()));
+    }
     growToFit();
     QDialog::showEvent(event);
 }
@@ -229,7 +235,7 @@ bool OperationFrame::eventFilter(QObject *watched, QEvent *event)
     return QDialog::eventFilter(watched, event);
 }
 
-/// It never shrinks, so that the buttons do not move away from the pointer with every poll.
+/// It never shrinks or moves, so that the buttons do not move away from the pointer with every poll.
 void OperationFrame::growToFit()
 {
     scroll_->updateGeometry();
@@ -238,9 +244,8 @@ void OperationFrame::growToFit()
     layout()->setGeometry(rect()); // the content's height depends on its width
     const int around =
         layout()->hasHeightForWidth() ? layout()->totalHeightForWidth(width()) : layout()->totalSizeHint().height();
-    resize(width(), std::max(height(), std::min(around + scroll_->sizeHint().height(), screenRoom(*this).height())));
-    if (const int below = frameGeometry().bottom() - screen()->availableGeometry().bottom(); isVisible() && below > 0)
-        move(x(), y() - below);
+    const int highest = std::min(screenRoom(*this).height(), screen()->availableGeometry().bottom() - geometry().top());
+    resize(width(), std::max(height(), std::min(around + scroll_->sizeHint().height(), highest)));
 }
 
 } // namespace howdah::ui

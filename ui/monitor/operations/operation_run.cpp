@@ -101,7 +101,10 @@ void OperationRun::complete(RunEnd &end)
             tr("The operation may still complete. Monitor keeps polling the cluster and reports it here.");
     } else if (!end.error && !isScheduled && (workflow != nullptr || end.summary.isEmpty())) {
         end.summary =
-            tr("Done after %1").arg(end.event ? durationText(end.event->from.msecsTo(end.event->to)) : elapsedText());
+            tr("%1: done after %2")
+                .arg(title(), end.event ? durationText(end.event->from.msecsTo(end.event->to)) : elapsedText());
+        if (workflow != nullptr) // Patroni's own words are in the log
+            end.details.removeAll(workflow->result().value_or(OperationResult()).answer.text);
     } else if (!end.summary.isEmpty()) {
         end.summary[0] = end.summary.at(0).toUpper();
     }
@@ -125,7 +128,7 @@ void OperationRun::confirmFromMonitor()
         || !leavesTrace(*operation_) || !isSettled(*operation_, before_, workspace_.monitor.status()))
         return;
     RunEnd confirmed;
-    confirmed.summary = tr("Done: confirmed by Monitor after %1").arg(elapsedText());
+    confirmed.summary = tr("%1: done after %2").arg(title(), elapsedText());
     confirmed.runLog = last->runLog;
     report(confirmed);
     finish(std::move(confirmed));

@@ -76,6 +76,7 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
       formerPath_(new QLineEdit),
       bucketTime_(new QLineEdit)
 {
+    resize(880, 0); // wide enough for every choice
     addChoice(Choice::Copy, tr("Restore a c&opy beside the cluster"), tr("The cluster is not changed."));
     addChoice(Choice::Extract, tr("Reco&ver a table or database"),
               tr("Under a new name or to a file, without downtime."));

@@ -5,11 +5,13 @@
 #include "core/cluster/tables/table_listing.h"
 #include "core/cluster/tables/vacuum_verdict.h"
 #include "core/run/survey/survey.h"
+#include "ui/document/tasks.h"
 #include "ui/document/workspace.h"
+#include "ui/monitor/tables/vacuum_dialog.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/empty_text.h"
-#include "ui/widgets/state_icon.h"
+#include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
 
 #include <QComboBox>
@@ -55,19 +57,20 @@ TableHealthView::TableHealthView(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       database_(new QComboBox),
       switch_(new ViewSwitch),
-      status_(mutedLabel()),
       refresh_(new QPushButton(tr("Refresh"))),
-      icon_(new StateIcon),
-      verdict_(boldLabel()),
-      findings_(textLabel()),
+      vacuum_(new QPushButton(tr("Vacuum…"))),
+      head_(new SummaryHead({database_, refresh_, vacuum_})),
+      findings_(new QWidget),
       trouble_(new TroubleLine),
       list_(new QTreeWidget),
       empty_(new EmptyText(list_)),
       note_(mutedLabel())
 {
     setProperty("helpTopic", QStringLiteral("table-health.md"));
-    auto *databaseLabel = new QLabel(tr("Database"));
-    databaseLabel->setBuddy(database_);
+    database_->setAccessibleName(tr("Database"));
+    vacuum_->setProperty("changesHosts", true);
+    vacuum_->setToolTip(tr("Vacuum or analyze the selected table, or else the whole database"));
+    (new QGridLayout(findings_))->setContentsMargins(0, 0, 0, 0);
     database_->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
     database_->setMinimumContentsLength(16);
     switch_->addView(static_cast<int>(TableView::Largest), tr("Largest"));
@@ -76,32 +79,28 @@ TableHealthView::TableHealthView(Workspace &workspace, QWidget *parent)
     switch_->addView(static_cast<int>(TableView::Oldest), tr("Transaction ID age"));
     switch_->addView(static_cast<int>(TableView::Indexes), tr("Unused and invalid indexes"));
     switch_->setCurrent(static_cast<int>(TableView::Largest));
-    verdict_->setObjectName(QStringLiteral("vacuumVerdict"));
-    verdict_->setWordWrap(true);
-    note_->setWordWrap(true);
-    findings_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     list_->setAccessibleName(tr("Table health"));
     list_->setRootIsDecorated(false);
     list_->setUniformRowHeights(true);
     list_->setTextElideMode(Qt::ElideMiddle);
 
-    auto *head = new QHBoxLayout;
-    head->addWidget(icon_);
-    head->addWidget(verdict_, 1);
-    head->addWidget(status_);
-    head->addWidget(databaseLabel);
-    head->addWidget(database_);
-    head->addWidget(refresh_);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(12, 8, 12, 8);
+    layout->setContentsMargins(16, 12, 16, 12);
     layout->setSpacing(8);
-    layout->addLayout(head);
+    layout->addWidget(head_);
     layout->addWidget(trouble_);
     layout->addWidget(findings_);
     layout->addWidget(switch_);
     layout->addWidget(list_, 1);
     layout->addWidget(note_);
+    note_->setWordWrap(true);
 
+    connect(vacuum_, &QPushButton::clicked, this, [this] {
+        const QTreeWidgetItem *table = static_cast<TableView>(switch_->current()) == TableView::Indexes
+                                           ? nullptr
+                                           : list_->selectedItems().value(0);
+        vacuum({database_->currentText(), table == nullptr ? QStringList() : QStringList{table->text(0)}});
+    });
     connect(refresh_, &QPushButton::clicked, this, &TableHealthView::refresh);
     connect(database_, &QComboBox::currentIndexChanged, this, &TableHealthView::refresh);
     connect(switch_, &ViewSwitch::chosen, this, &TableHealthView::showListing);
@@ -160,8 +159,8 @@ void TableHealthView::showReading(const TableReading &reading)
         display(*reading.health, {});
         return;
     }
-    display({}, tr("The statistics could not be read"));
-    icon_->setState(State::Unknown);
+    display({}, {});
+    head_->setSummary(State::Unknown, tr("The statistics could not be read"));
     trouble_->setText(troubleText(reading.health.error()));
 }
 
@@ -169,13 +168,50 @@ void TableHealthView::display(std::optional<TableHealth> health, const QString &
 {
     health_ = std::move(health);
     const VacuumVerdict verdict = health_ ? vacuumVerdict(*health_) : VacuumVerdict{{}, placeholder, {}, {}};
-    icon_->setState(health_ ? stateOfVacuum(verdict.state) : State::Waiting);
-    verdict_->setText(verdict.headline);
-    findings_->setText((verdict.findings + QStringList{verdict.basis}).join(u'\n'));
     // With the date, because the view can stay open for days.
-    status_->setText(health_ ? tr("read at %1").arg(clockText(health_->read, health_->read.addDays(1))) : QString());
+    head_->setSummary(health_ ? stateOfVacuum(verdict.state) : State::Waiting, verdict.headline,
+                      health_ ? tr("As of %1.").arg(clockText(health_->read, health_->read.addDays(1))) : QString());
+    head_->setToolTip(verdict.basis);
+    vacuum_->setEnabled(health_ && !health_->isStandby);
+    showFindings(verdict.findings);
     trouble_->setText({});
     showListing();
+}
+
+void TableHealthView::showFindings(const std::vector<VacuumFinding> &findings)
+{
+    using Remedy = VacuumFinding::Remedy;
+    auto *grid = static_cast<QGridLayout *>(findings_->layout());
+    qDeleteAll(findings_->findChildren<QWidget *>(Qt::FindDirectChildrenOnly));
+    grid->setColumnStretch(0, 1);
+    for (int row = 0; const VacuumFinding &finding : findings) {
+        QLabel *text = textLabel(finding.text);
+        text->setTextInteractionFlags(Qt::TextSelectableByMouse);
+        grid->addWidget(text, row++, 0);
+        if (finding.remedy == Remedy::None)
+            continue;
+        auto *button = new QPushButton(finding.remedy == Remedy::Activity  ? tr("Show Activity")
+                                       : finding.remedy == Remedy::Analyze ? tr("Analyze these…")
+                                                                           : tr("Vacuum these…"));
+        grid->addWidget(button, row - 1, 1);
+        const VacuumOrder::Mode mode = finding.remedy == Remedy::Freeze    ? VacuumOrder::Mode::Freeze
+                                       : finding.remedy == Remedy::Analyze ? VacuumOrder::Mode::AnalyzeOnly
+                                                                           : VacuumOrder::Mode::Vacuum;
+        if (finding.remedy == Remedy::Activity)
+            offerTask(*button, {TaskId::Activity, workspace_.monitor.status().leader});
+        else
+            connect(button, &QPushButton::clicked, this, [this, mode, finding] {
+                vacuum({database_->currentText(), finding.tables, mode});
+            });
+    }
+}
+
+void TableHealthView::vacuum(const VacuumOrder &order)
+{
+    auto *dialog = new VacuumDialog(workspace_, order, this);
+    connect(dialog, &WorkflowDialog::started, this,
+            [this](const Run *run) { connect(run, &Run::finished, this, &TableHealthView::refresh); });
+    dialog->open();
 }
 
 void TableHealthView::showListing()

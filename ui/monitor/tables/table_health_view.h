@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/tables/table_health.h"
+#include "core/cluster/tables/vacuum_verdict.h"
 #include "ui/document/background.h"
 
 #include <QWidget>
@@ -10,9 +10,13 @@ class QLabel;
 class QPushButton;
 class QTreeWidget;
 
+namespace howdah {
+struct VacuumOrder;
+}
+
 namespace howdah::ui {
 
-class StateIcon;
+class SummaryHead;
 class TroubleLine;
 class ViewSwitch;
 class Workspace;
@@ -34,6 +38,8 @@ private:
     void readIfWanted();
     void showReading(const TableReading &reading);
     void display(std::optional<TableHealth> health, const QString &placeholder);
+    void showFindings(const std::vector<VacuumFinding> &findings);
+    void vacuum(const VacuumOrder &order);
     void showListing();
 
     Workspace &workspace_;
@@ -41,11 +47,10 @@ private:
     bool isWanted_ = true; ///< a reading is due; the result of one that is still running is dropped
     QComboBox *database_;
     ViewSwitch *switch_;
-    QLabel *status_;
     QPushButton *refresh_;
-    StateIcon *icon_;
-    QLabel *verdict_;
-    QLabel *findings_;
+    QPushButton *vacuum_;
+    SummaryHead *head_;
+    QWidget *findings_;
     TroubleLine *trouble_;
     QTreeWidget *list_;
     QLabel *empty_;

@@ -5,7 +5,6 @@
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/status/member_detail.h"
-#include "core/project/availability/expected_failover.h"
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/topology/picture_endpoints.h"
 #include "ui/monitor/topology/picture_services.h"
@@ -156,7 +155,8 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.takesWrites = status.takesWrites;
     view.receiveLag = status.receiveBehind;
     view.lagTime = status.replayDelay;
-    view.sessions = status.sessions;
+    if (status.sessions && host.facts && host.facts->live)
+        view.sessions = std::max(0, *status.sessions - host.facts->live->ownSessions);
     view.lagOverLimit = view.lag && *view.lag > monitor.status().patroni.maximumLagOnFailover;
     view.pendingRestart = status.pendingRestart;
     view.restartsAt = status.restartsAt;
@@ -309,11 +309,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     } else if (isJudged && leader->reached && monitor.hasHeardAll()) {
         const HostLoss loss = ifHostDies(monitor.project(), status, status.leader);
         picture.whatIf = loss.sentence;
-        picture.whatIfIsBad = !loss.serviceGoesOn;
     }
-    if (leader != nullptr && picture.members.size() > 1)
-        picture.failover = QStringList{Words::tr("Failover timing: %1").arg(titleOf(presetOf(status.patroni))),
-                                       Words::tr("Replication: %1").arg(replicationModeText(status.patroni))};
     picture.findings = findingsOf(picture, monitor);
     picture.news = leaderNewsOf(monitor, now);
     picture.headline = headlineOf(picture, now);

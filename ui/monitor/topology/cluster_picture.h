@@ -176,9 +176,7 @@ struct ClusterPicture {
     bool undeployed = false;              ///< its hosts have nothing of it
     std::vector<MonitorFinding> findings; ///< worst first
     QString whatIf;                       ///< of the leader
-    bool whatIfIsBad = false;
-    QStringList failover; ///< its timing and the replication mode, a short line each; empty while there is no leader
-    QString lockWait;     ///< what Patroni is waiting for while the leader does not answer; "" = it answers
+    QString lockWait; ///< what Patroni is waiting for while the leader does not answer; "" = it answers
     bool decommissioned = false;
     std::optional<ClusterOperation> operation;
     LeaderNews news;

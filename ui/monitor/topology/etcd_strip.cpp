@@ -119,12 +119,6 @@ void EtcdStrip::paintEvent(QPaintEvent *)
     const QRect last(left + 22 + sentence, inside.top(), inside.right() - left - 22 - sentence, inside.height());
     painter.drawText(last, Qt::AlignLeft | Qt::AlignVCenter,
                      bold.elidedText(etcd_.verdict, Qt::ElideRight, last.width()));
-    const int rest = last.width() - bold.horizontalAdvance(etcd_.verdict) - 16;
-    if (rest >= small.horizontalAdvance(etcd_.size)) {
-        painter.setFont(captionFont());
-        painter.setPen(tokens.muted);
-        painter.drawText(last, Qt::AlignRight | Qt::AlignVCenter, etcd_.size);
-    }
     if (!etcd_.meaning.isEmpty()) {
         painter.setFont(captionFont());
         painter.setPen(tokens.problem.text);

@@ -1,7 +1,6 @@
 #include "ui/monitor/topology/member_card.h"
 
 #include "core/cluster/status/member_detail.h"
-#include "core/facts/postgres/lsn.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/text.h"
@@ -41,6 +40,7 @@ auto outlineOf(const MemberView &member)
 void MemberCard::setMember(const MemberView &member, bool compact, bool paused)
 {
     const auto shownOf = [](MemberView view) {
+        view.position.reset();
         view.age.text = view.age.warning(); // the age of current data changes nothing on the card
         return view;
     };
@@ -112,8 +112,9 @@ QString MemberCard::stateLine(const MemberView &member)
     // The age is on the first line because a low card has no other.
     if (member.age.isStale && member.age.text != member.stateText)
         return QStringLiteral("%1 · %2").arg(member.stateText, member.age.warning());
-    const QString state =
-        member.timeline > 0 ? tr("%1 · timeline %2").arg(member.stateText).arg(member.timeline) : member.stateText;
+    const QString state = member.timeline > 0 && member.state != State::Ok
+                              ? tr("%1 · timeline %2").arg(member.stateText).arg(member.timeline)
+                              : member.stateText;
     return member.sessions && member.reached
                ? QStringLiteral("%1 · %2").arg(state, tr("%n session(s)", nullptr, *member.sessions))
                : state;
@@ -172,7 +173,8 @@ void MemberCard::paintInside(QPainter &painter, const Tokens &tokens)
     const QStringList error = errorLines();
     for (const QString &line : error)
         paintText(painter, next(font()), line, font(), stateColor);
-    if (error.isEmpty() && lineCount() > 1)
+    const bool hasPosition = (member_.lag && !member_.leads) || member_.pendingRestart || member_.restartsAt.isValid();
+    if (error.isEmpty() && lineCount() > 1 && hasPosition)
         paintPosition(painter, tokens, next(font()), stateColor);
     if (error.size() < 2 && lineCount() > 2)
         paintDisks(painter, tokens, next(font()));
@@ -204,19 +206,14 @@ void MemberCard::paintPosition(QPainter &painter, const Tokens &tokens, QRect wh
             paintText(painter, where, mark, captionFont(), tokens.warn.text, Qt::ElideRight, Qt::AlignRight);
         where.setRight(where.right() - width - 8);
     }
-    if (member_.lag && !member_.leads) {
-        // For a replica that has caught up, PostgreSQL reports the delay of the last write.
-        const bool hasDelay = member_.lagTime && *member_.lag > 0;
-        QString text = (member_.lagOverLimit ? tr("lag too high: %1") : tr("replay lag %1")).arg(lagText(member_));
-        if (hasDelay && mark.isEmpty())
-            text += QStringLiteral(", ") + durationText(member_.lagTime.value_or(0));
-        paintText(painter, where, text, font(), member_.lagOverLimit ? tokens.warn.text : color);
+    if (!member_.lag || member_.leads)
         return;
-    }
-    if (!member_.position)
-        return;
-    const int used = paintText(painter, where, tr("LSN "), font(), color);
-    paintText(painter, where.adjusted(used, 0, 0, 0), lsnText(*member_.position), codeFont(), color);
+    // For a replica that has caught up, PostgreSQL reports the delay of the last write.
+    const bool hasDelay = member_.lagTime && *member_.lag > 0;
+    QString text = (member_.lagOverLimit ? tr("lag too high: %1") : tr("lag %1")).arg(lagText(member_));
+    if (hasDelay && mark.isEmpty())
+        text += QStringLiteral(", ") + durationText(member_.lagTime.value_or(0));
+    paintText(painter, where, text, font(), member_.lagOverLimit ? tokens.warn.text : color);
 }
 
 void MemberCard::paintDisks(QPainter &painter, const Tokens &tokens, QRect where) const

@@ -5,7 +5,7 @@
 
 namespace howdah::ui {
 
-/// A database host in the graph: role, state, WAL position or lag, and disks, as far as its height allows. Compact: only name, role and lag.
+/// A database host in the graph: role, state, lag, and disks, as far as its height allows. Compact: only name, role and lag.
 class MemberCard final : public NodeCard {
     Q_OBJECT
 

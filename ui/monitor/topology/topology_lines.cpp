@@ -26,7 +26,6 @@ LinePicture linesOf(const ClusterPicture &picture, const TopologyPlaces &places)
                       led,
                       picture.repository.exists && picture.repository.receivesWal,
                       {}};
-    lines.failover = picture.failover;
     for (const QString &name : places.below) {
         const MemberView &member = *picture.member(name);
         lines.replicas.append({member.edge, member.lagOverLimit,
@@ -109,7 +108,6 @@ void TopologyLines::paint(const QList<std::pair<int, int>> &rows)
     }
     replication();
     archive();
-    legend();
 }
 
 void TopologyLines::toBalancers(const QList<std::pair<int, int>> &rows)
@@ -264,55 +262,6 @@ void TopologyLines::archive()
                      places_.repository.left() - places_.leader.right() - 12, 18);
     if (QFontMetrics(captionFont()).horizontalAdvance(text) <= room.width())
         painter_.drawText(room, Qt::AlignCenter, text);
-}
-
-bool TopologyLines::isFree(const QRect &room) const
-{
-    const auto covers = [&](const QRect &card) { return card.intersects(room); };
-    return places_.clients.bottom() + 16 <= room.top() && !covers(places_.leader)
-           && std::ranges::none_of(places_.balancers, covers) && std::ranges::none_of(places_.replicas, covers);
-}
-
-void TopologyLines::failover(int bottom)
-{
-    const QString text = picture_.failover.join(QLatin1Char('\n'));
-    const QSize size = QFontMetrics(captionFont()).size(0, text);
-    const QRect room(QPoint(18, bottom - size.height()), size);
-    if (text.isEmpty() || !isFree(room))
-        return;
-    painter_.setFont(captionFont());
-    painter_.setPen(tokens_.text);
-    painter_.drawText(room, Qt::AlignLeft, text);
-}
-
-void TopologyLines::legend()
-{
-    const int each = QFontMetrics(captionFont()).height() + 3;
-    const int top = places_.size.height() - 12 - 4 * each;
-    const std::pair<Look, QString> entries[] = {
-        {lookOf(EdgeKind::Synchronous), Words::tr("synchronous")},
-        {lookOf(EdgeKind::Asynchronous), Words::tr("asynchronous")},
-        {lookOf(EdgeKind::Archive), Words::tr("WAL archive")},
-        {lookOf(EdgeKind::OutOfRotation), Words::tr("out of rotation; amber: over a limit")},
-    };
-    int wide = 0;
-    for (const auto &[look, text] : entries)
-        wide = std::max(wide, QFontMetrics(captionFont()).horizontalAdvance(text));
-    const QRect room(18, top, 52 - 18 + wide + 8, 4 * each);
-    const bool fits = isFree(room);
-    failover(fits ? top - 4 : places_.size.height() - 12);
-    if (!fits)
-        return;
-    int y = top;
-    const auto entry = [&](const Look &look, const QString &text) {
-        along({QPointF(18, y + each / 2.0), QPointF(44, y + each / 2.0)}, look);
-        painter_.setFont(captionFont());
-        painter_.setPen(tokens_.muted);
-        painter_.drawText(QRect(52, y, 220, each), Qt::AlignLeft | Qt::AlignVCenter, text);
-        y += each;
-    };
-    for (const auto &[look, text] : entries)
-        entry(look, text);
 }
 
 } // namespace howdah::ui

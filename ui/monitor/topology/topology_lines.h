@@ -21,7 +21,6 @@ struct LinePicture {
     bool led = false;
     bool archives = false;
     QList<Replica> replicas; ///< of TopologyPlaces::below
-    QStringList failover{};  ///< ClusterPicture::failover
     bool operator==(const LinePicture &) const = default;
 };
 
@@ -55,9 +54,6 @@ private:
     [[nodiscard]] QPointF replicaEnd(int i) const; ///< where its readers' line ends
     void outLabel(const LinePicture::Replica &member, const QPointF &end);
     void archive();
-    void legend();
-    void failover(int bottom); ///< the timing and the replication mode, if there is room above `bottom`
-    [[nodiscard]] bool isFree(const QRect &room) const;
 
     QPainter &painter_;
     const Tokens &tokens_;

@@ -83,7 +83,6 @@ void TopologyView::setPicture(const ClusterPicture &picture)
 {
     picture_ = picture;
     drop(picture);
-    setAccessibleDescription(picture.failover.join(QStringLiteral(", ")));
     for (const BalancerView &balancer : picture_.balancers)
         cardFor(balancers_, balancer.name)->setBalancer(balancer, picture_.leader);
     for (const MemberView &member : picture_.members)

@@ -1,7 +1,6 @@
 #include "ui/pages/databases/access_check.h"
 
 #include "core/project/network_address.h"
-#include "ui/widgets/card.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -47,7 +46,6 @@ AccessCheck::AccessCheck(Workspace &workspace, LiveAccess &live, QWidget *parent
       source_(mutedLabel()),
       rows_(new QGridLayout)
 {
-    auto *card = new Card(tr("Can it connect?"));
     auto *form = new QFormLayout;
     form->addRow(tr("Login"), login_);
     form->addRow(tr("Database"), database_);
@@ -55,12 +53,10 @@ AccessCheck::AccessCheck(Workspace &workspace, LiveAccess &live, QWidget *parent
     address_->setPlaceholderText(tr("e.g. %1").arg(QStringLiteral("10.2.0.31")));
     source_->setWordWrap(true);
     rows_->setColumnStretch(1, 1);
-    card->body()->addLayout(form);
-    card->body()->addLayout(rows_);
-    card->body()->addWidget(source_);
     auto *layout = new QVBoxLayout(this);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->addWidget(card);
+    layout->addLayout(form);
+    layout->addLayout(rows_);
+    layout->addWidget(source_);
     for (QComboBox *choice : {login_, database_}) {
         choice->setSizeAdjustPolicy(QComboBox::AdjustToMinimumContentsLengthWithIcon);
         connect(choice, &QComboBox::currentIndexChanged, this, &AccessCheck::answer);

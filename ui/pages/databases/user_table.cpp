@@ -9,11 +9,11 @@
 #include "ui/pages/databases/user_dialog.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/empty_text.h"
 #include "ui/widgets/state.h"
 
 #include <QHeaderView>
-#include <QMessageBox>
 #include <QPushButton>
 #include <QTreeWidget>
 #include <QVBoxLayout>
@@ -29,7 +29,7 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
       table_(new QTreeWidget),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("Add &user…"))),
       edit_(new QPushButton(tr("Edit…"))),
-      remove_(new QPushButton(tr("Remove"))),
+      remove_(new QPushButton(tr("Remove access"))),
       rotate_(new QPushButton),
       connect_(new QPushButton(tr("Connect…"))),
       adopt_(new QPushButton(tr("Add to the project")))
@@ -242,16 +242,13 @@ void UserTable::change(const QString &step, const DatabaseUser &user)
 
 void UserTable::askToRotate(const DatabaseUser &user)
 {
-    auto *question = new QMessageBox(QMessageBox::Question, tr("Rotate password"),
-                                     tr("Enable the login %1 with a new password?").arg(otherLogin(user)),
-                                     QMessageBox::Cancel, this);
-    question->setTextFormat(Qt::PlainText);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    question->setInformativeText(tr("1. Apply the change. %1 keeps working, and %2 gets the same access.\n2. Give the "
-                                    "applications the new connection "
-                                    "string, which Howdah then shows.\n3. Click “Finish rotation…” to disable %1.")
-                                     .arg(currentLogin(user), otherLogin(user)));
-    QPushButton *start = question->addButton(tr("&Enable…"), QMessageBox::AcceptRole);
+    auto *question = new Confirmation(
+        tr("Rotate password"), tr("Enable the login %1 with a new password?").arg(otherLogin(user)),
+        tr("1. Apply the change. %1 keeps working, and %2 gets the same access.\n2. Give the applications the new "
+           "connection string, which Howdah then shows.\n3. Click “Finish rotation…” to disable %1.")
+            .arg(currentLogin(user), otherLogin(user)),
+        this);
+    QPushButton *start = question->addAnswer(tr("&Enable…"));
     connect(start, &QPushButton::clicked, this, [this, rotated = user]() mutable {
         if (!startRotation(rotated))
             return;
@@ -264,12 +261,9 @@ void UserTable::askToRotate(const DatabaseUser &user)
 
 void UserTable::askToFinishRotation(const DatabaseUser &user)
 {
-    auto *question = new QMessageBox(QMessageBox::Question, tr("Finish rotation"),
-                                     tr("Disable the old login %1?").arg(otherLogin(user)), QMessageBox::Cancel, this);
-    question->setTextFormat(Qt::PlainText);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *finish = question->addButton(tr("&Disable…"), QMessageBox::AcceptRole);
-    question->setDefaultButton(QMessageBox::Cancel);
+    auto *question =
+        new Confirmation(tr("Finish rotation"), tr("Disable the old login %1?").arg(otherLogin(user)), {}, this);
+    QPushButton *finish = question->addAnswer(tr("&Disable…"));
     connect(&live_, &LiveAccess::changed, question, [this, question, finish, login = otherLogin(user)] {
         const std::optional<LiveAccess::Reading> &reading = live_.reading();
         const bool isKnown = !live_.isReading() && reading && reading->report.failures.isEmpty();

@@ -10,13 +10,17 @@
 #include "ui/pages/databases/ldap_fields.h"
 #include "ui/pages/databases/user_table.h"
 #include "ui/theme/fonts.h"
+#include "ui/widgets/card.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/inline_question.h"
+#include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
 
 #include <QPushButton>
 #include <QVBoxLayout>
 
 #include <algorithm>
+#include <numeric>
 #include <span>
 
 namespace howdah::ui {
@@ -41,30 +45,32 @@ UsersPage::UsersPage(Workspace &workspace, QWidget *parent)
       bindings_(new FieldBindings(workspace.document, this)),
       live_(new LiveAccess(workspace, this)),
       databases_(new DatabasesField(workspace.document)),
-      status_(mutedLabel()),
       refresh_(new QPushButton(tr("Refresh"))),
+      head_(new SummaryHead({refresh_})),
       findings_(new QVBoxLayout),
       rules_(rulesEditor(12))
 {
     setTitle({}); // the tab has it
     setAccessibleName(tr("Databases and users"));
-    Form *databases = addForm(tr("Databases"));
+    body()->insertWidget(0, head_);
+    Form *databases = addForm({});
     databases->addWideField(QStringLiteral("postgres.databases"), databases_);
-    auto *isPrivate = new QCheckBox(tr("The project's databases admit &only their owners and users"));
-    const auto privateField = QStringLiteral("postgres.private_databases");
-    databases->addWideField(privateField, isPrivate);
-    bindings_->bind(
-        isPrivate, privateField, tr("Change who may connect"),
-        [](auto &project) -> auto & { return project.postgres.privateDatabases; });
 
-    Form *users = addForm(tr("Users"));
+    Form *users = addForm({});
     auto *table = new UserTable(workspace, *live_);
     users->addWideField(QStringLiteral("postgres.users"), table);
-    users->addWide(makeLiveRows());
+    auto *findings = new QWidget;
+    findings->setLayout(findings_);
+    findings_->setContentsMargins(0, 0, 0, 0);
+    users->addWide(findings);
 
+    auto *check = new AccessCheck(workspace, *live_);
+    QVBoxLayout *checking = addCard({})->body();
+    checking->setContentsMargins(6, 4, 6, 4);
+    checking->addWidget(new Fold(tr("Can it connect?"), check), 0, Qt::AlignLeft);
+    checking->addWidget(check);
     addRuleFields(advanced(tr("Access rules")));
     addLdapFields(advanced(QStringLiteral("LDAP")), workspace, *bindings_);
-    addSide(new AccessCheck(workspace, *live_));
 
     const auto readIfShown = [this] {
         if (isVisible())
@@ -85,22 +91,14 @@ UsersPage::UsersPage(Workspace &workspace, QWidget *parent)
     showMessages();
 }
 
-QWidget *UsersPage::makeLiveRows()
-{
-    auto *rows = new QWidget;
-    auto *column = new QVBoxLayout(rows);
-    column->setContentsMargins(0, 0, 0, 0);
-    auto *line = new QHBoxLayout;
-    status_->setWordWrap(true);
-    line->addWidget(status_, 1);
-    line->addWidget(refresh_);
-    column->addLayout(findings_);
-    column->addLayout(line);
-    return rows;
-}
-
 void UsersPage::addRuleFields(Form *form)
 {
+    auto *isPrivate = new QCheckBox(tr("The project's databases admit &only their owners and users"));
+    const auto privateField = QStringLiteral("postgres.private_databases");
+    form->addWideField(privateField, isPrivate);
+    bindings_->bind(
+        isPrivate, privateField, tr("Change who may connect"),
+        [](auto &project) -> auto & { return project.postgres.privateDatabases; });
     const auto field = QStringLiteral("postgres.hba");
     QPlainTextEdit *own = rulesEditor(3);
     form->addField(field, tr("Further rules"), own,
@@ -141,12 +139,7 @@ void UsersPage::showLiveState()
         rules_->setPlainText(text);
     refresh_->setVisible(workspace_.hasServed());
     refresh_->setEnabled(!live_->isReading());
-    status_->setText(live_->isReading()       ? tr("Reading the cluster…")
-                     : !access.when.isValid() ? tr("Changes take effect with the next deployment.")
-                     : !report.failures.isEmpty()
-                         ? tr("Could not read %1: %2")
-                               .arg(report.failures.keys().join(QStringLiteral(", ")), report.failures.first().what)
-                         : tr("Sessions and privileges as of %1.").arg(clockText(access.when, access.when)));
+    showSummary(access);
     while (QLayoutItem *item = findings_->takeAt(0)) {
         item->widget()->hide();
         item->widget()->deleteLater();
@@ -164,7 +157,30 @@ void UsersPage::showLiveState()
     }
     if (report.findings.size() > shown)
         findings_->addWidget(mutedLabel(tr("%1 more not shown").arg(report.findings.size() - shown)));
-    databases_->setCluster(access.when.isValid() && report.logins ? std::optional(report.owners) : std::nullopt);
+    databases_->setCluster(access.when.isValid() && report.logins ? std::optional(report.owners) : std::nullopt,
+                           report.sizes);
+}
+
+void UsersPage::showSummary(const LiveAccess::Reading &access)
+{
+    const AccessReport &report = access.report;
+    if (!access.when.isValid()) {
+        head_->setSummary(State::Waiting, live_->isReading() ? tr("Reading the cluster…")
+                                                             : tr("Changes take effect with the next deployment."));
+    } else if (!report.failures.isEmpty()) {
+        head_->setSummary(State::Unknown, tr("Could not read %1").arg(report.failures.keys().join(u", ")),
+                          report.failures.first().what);
+    } else {
+        QMap<QString, qint64> sizes = report.sizes;
+        sizes.remove(QStringLiteral("postgres")); // not listed
+        const auto count = static_cast<int>(report.owners.size() - report.owners.count(QStringLiteral("postgres")));
+        const QString total =
+            sizes.isEmpty() ? QString()
+                            : QStringLiteral(", ") + sizeText(std::accumulate(sizes.cbegin(), sizes.cend(), qint64{0}));
+        head_->setSummary(report.findings.empty() ? State::Ok : State::Warning,
+                          tr("%n database(s)", nullptr, count) + total,
+                          tr("As of %1.").arg(clockText(access.when, access.when)));
+    }
 }
 
 void UsersPage::adopt(const QString &name, bool isDatabase)

@@ -2,6 +2,7 @@
 
 #include "core/workflow/users/access_report.h"
 #include "ui/document/workspace.h"
+#include "ui/pages/databases/live_access.h"
 #include "ui/widgets/forms/form_page.h"
 
 class QLabel;
@@ -13,7 +14,7 @@ namespace howdah::ui {
 
 class DatabasesField;
 class FieldBindings;
-class LiveAccess;
+class SummaryHead;
 
 /// Databases, users and access rules. For a running cluster it also shows the sessions, and what was changed outside Howdah.
 class UsersPage final : public FormPage {
@@ -30,7 +31,7 @@ protected:
     void showEvent(QShowEvent *event) override;
 
 private:
-    QWidget *makeLiveRows();
+    void showSummary(const LiveAccess::Reading &access);
     void addRuleFields(Form *form);
     void showMessages();
     void showLiveState();
@@ -40,8 +41,8 @@ private:
     FieldBindings *bindings_;
     LiveAccess *live_;
     DatabasesField *databases_;
-    QLabel *status_;
     QPushButton *refresh_;
+    SummaryHead *head_;
     QVBoxLayout *findings_;
     QPlainTextEdit *rules_;
 };

@@ -1,5 +1,6 @@
 #include "ui/pages/parameters/parameter_model.h"
 
+#include "core/facts/postgres/unmet_settings.h"
 #include "core/project/parameter_table.h"
 #include "core/project/start_parameters.h"
 #include "ui/widgets/data_role.h"
@@ -21,6 +22,7 @@ ParameterModel::ParameterModel(Workspace &workspace, QObject *parent)
 {
     follow();
     connect(&workspace_.document, &ProjectDocument::changed, this, &ParameterModel::follow);
+    connect(&workspace_.document, &ProjectDocument::changed, this, &ParameterModel::followMonitor);
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ParameterModel::follow);
     connect(&workspace_.monitor, &ClusterMonitor::changed, this, &ParameterModel::followMonitor);
     followMonitor();
@@ -42,16 +44,35 @@ QVariant ParameterModel::data(const QModelIndex &index, int role) const
         return {};
     const Row &row = rows_[static_cast<std::size_t>(index.row())];
     if (role == CodeRole)
-        return index.column() != Restart;
+        return index.column() != Status;
     if (index.column() == Value)
         return valueData(row, role);
-    if (index.column() == Running)
-        return runningData(row, role);
-    if (role != Qt::DisplayRole)
+    if (index.column() == Status)
+        return statusData(row, role);
+    if (role == Qt::ToolTipRole && index.column() == Name)
+        return description(index.row());
+    if (role != Qt::DisplayRole && role != Qt::ToolTipRole)
         return {};
-    if (index.column() == Restart)
-        return needsRestart(row.name) ? tr("a restart") : QString();
-    return index.column() == Name ? row.name : row.unit;
+    return index.column() == Name ? row.name : running_.value(row.name.toLower()).value;
+}
+
+QString ParameterModel::description(int row) const
+{
+    if (row < 0 || row >= rowCount())
+        return {};
+    const Row &found = rows_[static_cast<std::size_t>(row)];
+    QStringList sentences{running_.value(found.name.toLower()).description};
+    if (!found.form.unit.isEmpty())
+        sentences << tr("Default unit: %1.").arg(found.form.unit);
+    if (needsRestart(found.name))
+        sentences << tr("A change requires a restart.");
+    return sentences.join(u' ').trimmed();
+}
+
+int ParameterModel::differing() const
+{
+    return static_cast<int>(
+        std::ranges::count_if(running_, [](const RunningValue &one) { return one.differs || !one.next.isEmpty(); }));
 }
 
 QVariant ParameterModel::valueData(const Row &row, int role) const
@@ -62,7 +83,7 @@ QVariant ParameterModel::valueData(const Row &row, int role) const
                               : row.isSet && !asked_.contains(row.name) && row.own.isEmpty()
                                   ? (workspace_.hasServed() ? tr("automatic") : tr("computed on deploy"))
                                   : tr("default");
-    const QString shown = row.own.isEmpty() ? automatic : row.own;
+    const QString shown = row.own.isEmpty() ? automatic : withUnit(row.own, row.form);
     switch (role) {
     case Qt::DisplayRole: return shown;
     case Qt::EditRole: return row.own;
@@ -81,16 +102,16 @@ QVariant ParameterModel::valueData(const Row &row, int role) const
     }
 }
 
-QVariant ParameterModel::runningData(const Row &row, int role) const
+QVariant ParameterModel::statusData(const Row &row, int role) const
 {
     const RunningValue running = running_.value(row.name.toLower());
-    if (role == Qt::DisplayRole)
-        return running.value;
-    if (running.next.isEmpty())
-        return role == Qt::ToolTipRole ? running.value : QVariant();
+    if (!running.differs && running.next.isEmpty())
+        return {};
     if (role == StateRole)
         return QVariant::fromValue(State::Warning);
-    return role == Qt::ToolTipRole ? tr("%1 after the pending restart").arg(running.next) : QVariant();
+    if (role != Qt::DisplayRole)
+        return {};
+    return running.differs ? tr("differs") : tr("%1 after a restart").arg(running.next);
 }
 
 bool ParameterModel::setData(const QModelIndex &index, const QVariant &value, int role)
@@ -116,8 +137,7 @@ QVariant ParameterModel::headerData(int section, Qt::Orientation orientation, in
     case Name: return tr("Parameter");
     case Running: return tr("Running");
     case Value: return tr("Project");
-    case Unit: return tr("Default unit");
-    case Restart: return tr("A change requires");
+    case Status: return tr("Status");
     default: return {};
     }
 }
@@ -153,7 +173,10 @@ bool ParameterModel::hasOwn(int row) const
 
 bool ParameterModel::isSet(int row) const
 {
-    return row >= 0 && row < rowCount() && rows_[static_cast<std::size_t>(row)].isSet;
+    if (row < 0 || row >= rowCount())
+        return false;
+    const Row &found = rows_[static_cast<std::size_t>(row)];
+    return found.isSet || statusData(found, StateRole).isValid();
 }
 
 void ParameterModel::reset(int row)
@@ -178,13 +201,13 @@ void ParameterModel::follow()
                                                      : newestKnownPostgres();
     for (const ParameterRow &known : parameterRows()) {
         if (known.first <= version && version <= known.last)
-            rows.insert(known.name, {known.name, known.form.unit, false, {}, {}});
+            rows.insert(known.name, {known.name, known.form, false, {}, {}});
     }
     const QMap<QString, QString> &own = project.postgres.parameters;
     asked_.removeIf([&](const QString &name) { return own.contains(name); });
     for (const QString &name : computed.keys() + own.keys() + asked_) {
         const bool isKnown = size || bySize.value(name) == computed.value(name);
-        rows[name] = {name, rows.value(name).unit, true, isKnown ? computed.value(name) : QString(), own.value(name)};
+        rows[name] = {name, rows.value(name).form, true, isKnown ? computed.value(name) : QString(), own.value(name)};
     }
 
     findings_.clear();
@@ -216,10 +239,19 @@ void ParameterModel::followMonitor()
     if (leader != monitor.facts().cend()) {
         const ServerSettings settings = leader->settings.value_or(ServerSettings());
         for (const auto &[name, setting] : settings.inForce.asKeyValueRange())
-            running.insert(name, {withUnit(setting.value, setting.form), setting.next.value_or(QString())});
+            running.insert(name, {withUnit(setting.value, setting.form),
+                                  withUnit(setting.next.value_or(QString()), setting.form), setting.description});
+        const PostgresSettings &postgres = workspace_.document.project().postgres;
+        const QMap<QString, QString> deployed =
+            tunedParameters(HostSize(), postgres); // completes lists such as the libraries
+        QMap<QString, QString> wanted = parametersIn(leader->patroniConfig.value_or(QJsonObject()));
+        for (const auto &[name, own] : postgres.parameters.asKeyValueRange())
+            wanted.insert(name.toLower(), deployed.value(name, own));
+        for (const UnmetSetting &unmet : unmetSettings(wanted, *leader))
+            running[unmet.name].differs = unmet.why != UnmetSetting::Why::AwaitsRestart;
     }
     if (std::exchange(running_, running) != running)
-        Q_EMIT dataChanged(index(0, Running), index(rowCount() - 1, Running));
+        Q_EMIT dataChanged(index(0, Name), index(rowCount() - 1, Status));
 }
 
 } // namespace howdah::ui

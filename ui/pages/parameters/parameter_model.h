@@ -11,7 +11,7 @@ class ParameterModel final : public QAbstractTableModel {
     Q_OBJECT
 
 public:
-    enum Column { Name, Running, Value, Unit, Restart, ColumnCount };
+    enum Column { Name, Running, Value, Status, ColumnCount };
 
     explicit ParameterModel(Workspace &workspace, QObject *parent = nullptr);
 
@@ -26,15 +26,19 @@ public:
     /// The row of a parameter, which is made a row when it was none; its own value is still to be entered. -1: no name.
     int rowFor(const QString &name);
     [[nodiscard]] bool hasOwn(int row) const;
-    /// A deployment sets it, or the user has asked for it by name.
+    /// A deployment sets it, it has a status, or the user has asked for it by name.
     [[nodiscard]] bool isSet(int row) const;
     [[nodiscard]] bool hasRunningValues() const { return !running_.isEmpty(); }
     void reset(int row);
+    /// The server's description, the unit, and whether a change requires a restart.
+    [[nodiscard]] QString description(int row) const;
+    /// The parameters whose value on the leader is not the wanted one, or waits for a restart.
+    [[nodiscard]] int differing() const;
 
 private:
     struct Row {
         QString name;
-        QString unit;
+        ParameterForm form;
         bool isSet = false;
         QString computed; ///< "" = none, or it depends on hosts that were not checked
         QString own;
@@ -42,13 +46,15 @@ private:
     struct RunningValue {
         QString value;
         QString next; ///< after a restart; "" = none is pending
+        QString description;
+        bool differs = false; ///< from the project's own value, or else from Patroni's
         bool operator==(const RunningValue &) const = default;
     };
 
     void follow();
     void followMonitor();
     [[nodiscard]] QVariant valueData(const Row &row, int role) const;
-    [[nodiscard]] QVariant runningData(const Row &row, int role) const;
+    [[nodiscard]] QVariant statusData(const Row &row, int role) const;
 
     Workspace &workspace_;
     std::vector<Row> rows_;

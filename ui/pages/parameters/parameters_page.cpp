@@ -8,7 +8,9 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/forms/form.h"
+#include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/member_size.h"
 
@@ -46,10 +48,10 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       model_(new ParameterModel(workspace, this)),
       filtered_(new ParameterFilter(*model_, this)),
-      source_(mutedLabel()),
+      description_(textLabel()),
       filter_(new QLineEdit),
       add_(new QPushButton(icon(QStringLiteral("list-add")), tr("&Set value"))),
-      reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Reset to computed"))),
+      reset_(new QPushButton(icon(QStringLiteral("edit-undo")), tr("Reset"))),
       table_(new QTableView),
       messages_(new Form)
 {
@@ -70,8 +72,6 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     table_->verticalHeader()->setDefaultSectionSize(26);
     table_->horizontalHeader()->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     table_->horizontalHeader()->setSectionResizeMode(QHeaderView::Stretch);
-    for (const int narrow : {ParameterModel::Unit, ParameterModel::Restart})
-        table_->horizontalHeader()->setSectionResizeMode(narrow, QHeaderView::ResizeToContents);
     table_->horizontalHeader()->setHighlightSections(false);
     table_->horizontalHeader()->setFixedHeight(28);
 
@@ -84,10 +84,13 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     tools->addWidget(reset_);
     auto *history = new QPushButton(tr("History…"));
     offerTask(*history, {TaskId::Revert});
-    tools->addWidget(history);
+    head_ = new SummaryHead({history});
     messages_->addWideField(QStringLiteral("postgres.parameters"), makeTuning());
+    description_->setMinimumHeight(fontMetrics().height());
+    body()->addWidget(head_);
     body()->addLayout(tools);
     body()->addWidget(table_, 1);
+    body()->addWidget(description_);
     body()->addWidget(messages_);
     setFocusProxy(filter_);
 
@@ -106,13 +109,10 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &ParametersPage::showCurrent);
     connect(model_, &QAbstractItemModel::dataChanged, this, &ParametersPage::showCurrent);
     connect(model_, &QAbstractItemModel::modelReset, this, &ParametersPage::showCurrent);
-    const auto follow = [this] {
-        showSource();
-        showMessages();
-    };
-    connect(&workspace_.knowledge, &HostKnowledge::changed, this, follow);
-    connect(&workspace_.document, &ProjectDocument::changed, this, follow);
-    follow();
+    connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ParametersPage::showMessages);
+    connect(&workspace_.document, &ProjectDocument::changed, this, &ParametersPage::showMessages);
+    connect(&workspace_.monitor, &ClusterMonitor::changed, this, &ParametersPage::showCurrent);
+    showMessages();
     showCurrent();
 }
 
@@ -131,10 +131,9 @@ QWidget *ParametersPage::makeTuning()
     auto *line = new QWidget;
     auto *row = new QHBoxLayout(line);
     row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(new QLabel(tuning->accessibleName()));
+    row->addWidget(new Fold(tuning->accessibleName(), tuning));
     row->addWidget(tuning);
-    source_->setWordWrap(true);
-    row->addWidget(source_, 1);
+    row->addStretch(1);
     return line;
 }
 
@@ -155,25 +154,35 @@ void ParametersPage::showMessages()
     static_cast<void>(messages_->setMessages(messages));
 }
 
-void ParametersPage::showSource()
+void ParametersPage::showSummary()
 {
+    const bool isRunning = model_->hasRunningValues();
     const std::optional<MemberSize> size = memberSize(workspace_.document.project(), workspace_.knowledge);
-    if (!size) {
-        source_->setText(workspace_.hasServed() ? tr("automatic values follow the size of the hosts")
-                                                : tr("no hosts checked yet; values are computed on deploy"));
-        return;
-    }
-    const int checked = static_cast<int>(size->checked.size());
-    source_->setText(
-        checked == size->members
-            ? tr("based on %n checked host(s)", nullptr, checked)
-            : tr("based on the smallest checked host (%1 of %n checked)", nullptr, size->members).arg(checked));
+    if (isRunning && model_->differing() > 0)
+        head_->setSummary(State::Warning, tr("%n value(s) not in effect on the leader", nullptr, model_->differing()));
+    else if (isRunning)
+        head_->setSummary(State::Ok, tr("The leader uses these values"));
+    else if (workspace_.hasServed())
+        head_->setSummary(State::Unknown, tr("The values on the leader have not been read"));
+    else
+        head_->setSummary(
+            State::Waiting, tr("Changes take effect with the next deployment."),
+            size ? tr("Computed values are based on %1, the smallest checked host.").arg(size->smallestMemory)
+                 : QString());
+    for (const int column : {ParameterModel::Running, ParameterModel::Status})
+        table_->setColumnHidden(column, !isRunning && !workspace_.hasServed());
 }
 
 void ParametersPage::showCurrent()
 {
     const QString typed = filter_->text().trimmed();
-    table_->setColumnHidden(ParameterModel::Running, !model_->hasRunningValues() && !workspace_.hasServed());
+    const QModelIndex current = table_->currentIndex().isValid() || filtered_->rowCount() != 1 ? table_->currentIndex()
+                                                                                               : filtered_->index(0, 0);
+    const QString about = model_->description(filtered_->mapToSource(current).row());
+    description_->setText(about.isEmpty() ? about
+                                          : QStringLiteral("%1: %2").arg(
+                                              current.siblingAtColumn(ParameterModel::Name).data().toString(), about));
+    showSummary();
     add_->setEnabled(!typed.isEmpty());
     reset_->setEnabled(model_->hasOwn(filtered_->mapToSource(table_->currentIndex()).row()));
 }

@@ -13,6 +13,7 @@ namespace howdah::ui {
 
 class Form;
 class ParameterModel;
+class SummaryHead;
 
 /// The editor of PostgreSQL's parameters. It lists those that a deployment sets, and searches all.
 class ParametersPage final : public Page {
@@ -26,7 +27,7 @@ public:
 
 private:
     [[nodiscard]] QWidget *makeTuning();
-    void showSource();
+    void showSummary();
     void showMessages();
     void showCurrent();
     void add();
@@ -34,7 +35,8 @@ private:
     Workspace &workspace_;
     ParameterModel *model_;
     QSortFilterProxyModel *filtered_;
-    QLabel *source_;
+    SummaryHead *head_ = nullptr;
+    QLabel *description_;
     QLineEdit *filter_;
     QPushButton *add_;
     QPushButton *reset_;

@@ -1,6 +1,7 @@
 #include "ui/widgets/forms/form.h"
 
 #include "ui/theme/fonts.h"
+#include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/text.h"
@@ -9,6 +10,9 @@
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
+#include <QTextDocument>
+#include <QToolButton>
+#include <QToolTip>
 
 #include <algorithm>
 
@@ -26,17 +30,10 @@ public:
         setFont(captionFont());
         hide();
     }
-    void setMessage(const QString &text, bool problem, bool quiet)
+    void setMessage(const QString &text, bool problem)
     {
         problem_ = problem;
-        quiet_ = quiet;
         setText(text);
-        setVisible(!text.isEmpty());
-        recolor();
-    }
-    void speakUp()
-    {
-        quiet_ = false;
         recolor();
     }
 
@@ -53,16 +50,31 @@ private:
     {
         const Tokens &tokens = tokensOf(palette());
         QPalette own = palette();
-        own.setColor(QPalette::WindowText, (problem_ && !quiet_ ? tokens.problem : tokens.warn).text);
+        own.setColor(QPalette::WindowText, (problem_ ? tokens.problem : tokens.warn).text);
         setPalette(own);
     }
     bool problem_ = true;
-    bool quiet_ = false; ///< an empty field that the user has not visited yet is shown as a warning
 };
 
 QWidget *typedInto(QWidget *editor)
 {
     return editor->focusProxy() != nullptr ? editor->focusProxy() : editor;
+}
+
+QToolButton *helpButton(const QString &help)
+{
+    auto *button = new QToolButton;
+    button->setIcon(icon(QStringLiteral("help-about")));
+    button->setIconSize({14, 14});
+    button->setFixedSize(Form::helpWidth, 28);
+    button->setAutoRaise(true);
+    button->setFocusPolicy(Qt::NoFocus); // the editor has the text as its description, and F1 opens the manual
+    button->setAccessibleName(help);
+    button->setToolTip(Qt::convertFromPlainText(help, Qt::WhiteSpaceNormal));
+    QObject::connect(button, &QToolButton::clicked, button, [button] {
+        QToolTip::showText(button->mapToGlobal(button->rect().bottomLeft()), button->toolTip(), button);
+    });
+    return button;
 }
 
 bool isEmpty(QWidget *editor)
@@ -76,7 +88,7 @@ bool isEmpty(QWidget *editor)
 Form::Form(const QString &page, QWidget *parent) : QWidget(parent), page_(page), grid_(new QGridLayout(this))
 {
     grid_->setContentsMargins(0, 0, 0, 0);
-    grid_->setHorizontalSpacing(12);
+    grid_->setHorizontalSpacing(8);
     grid_->setVerticalSpacing(4);
     grid_->setColumnStretch(1, 1);
 }
@@ -103,17 +115,21 @@ void Form::addRow(const QString &field, QLabel *label, QWidget *editor, const QS
     row.editor = editor;
     const int line = grid_->rowCount();
     const int column = label == nullptr ? 0 : 1;
-    if (label != nullptr)
-        grid_->addWidget(label, line, 0, Qt::AlignTop | Qt::AlignLeft);
-    grid_->addWidget(editor, line, column, 1, 2 - column);
-    if (!help.isEmpty()) {
-        row.help = mutedLabel(help);
-        row.help->setWordWrap(true);
-        grid_->addWidget(row.help, line + 1, 1);
-        editor->setAccessibleDescription(help);
+    if (label != nullptr) {
+        auto *title = new QHBoxLayout;
+        title->setSpacing(0);
+        grid_->addLayout(title, line, 0, Qt::AlignTop | Qt::AlignLeft);
+        title->addWidget(label);
+        if (!help.isEmpty()) {
+            row.help = helpButton(help);
+            title->addWidget(row.help);
+            label->setProperty("hasHelp", true);
+            editor->setAccessibleDescription(help);
+        }
     }
+    grid_->addWidget(editor, line, column, 1, 2 - column);
     row.message = new MessageLabel;
-    grid_->addWidget(row.message, line + 2, column, 1, 2 - column);
+    grid_->addWidget(row.message, line + 1, column, 1, 2 - column);
     typedInto(editor)->installEventFilter(this);
     rows_.insert(field, row);
     showRow(field);
@@ -147,7 +163,8 @@ void Form::showRow(const QString &field)
     row.editor->setVisible(visible);
     if (row.help != nullptr)
         row.help->setVisible(visible);
-    row.message->setVisible(visible && !row.message->text().isEmpty());
+    // An empty field is no mistake until the user has been in it.
+    row.message->setVisible(!message.isEmpty() && (row.isVisited || !isEmpty(row.editor)));
 }
 
 std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
@@ -168,8 +185,7 @@ std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
     }
     for (auto it = rows_.begin(); it != rows_.end(); ++it) {
         const auto [texts, problem] = shown.value(it.key());
-        static_cast<MessageLabel *>(it->message)
-            ->setMessage(texts.join(QLatin1Char('\n')), problem, !it->left && isEmpty(it->editor));
+        static_cast<MessageLabel *>(it->message)->setMessage(texts.join(QLatin1Char('\n')), problem);
         showRow(it.key());
     }
     return left;
@@ -207,14 +223,18 @@ bool Form::isFieldVisible(const QString &field) const
     return rows_.contains(field) && rows_[field].visible;
 }
 
+void Form::setVisited(const QString &field)
+{
+    rows_[field].isVisited = true;
+    showRow(field);
+}
+
 bool Form::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::FocusOut) {
-        for (Row &row : rows_) {
-            if (typedInto(row.editor) != watched || row.left)
-                continue;
-            row.left = true;
-            static_cast<MessageLabel *>(row.message)->speakUp();
+        for (auto row = rows_.cbegin(); row != rows_.cend(); ++row) {
+            if (typedInto(row->editor) == watched)
+                setVisited(row.key());
         }
     }
     return QWidget::eventFilter(watched, event);

@@ -23,15 +23,19 @@ class Form final : public QWidget {
     Q_OBJECT
 
 public:
+    static constexpr int helpWidth = 18;
+
     /// `page`: on which it is, for texts that name one of its fields (field_labels.h); "" = they cannot.
     explicit Form(const QString &page = {}, QWidget *parent = nullptr);
 
-    /// `help` is a muted line below the editor, "" = none. The editor becomes the label's buddy and takes its accessible name.
+    /// `help` is behind a button beside the label, "" = none. The editor becomes the label's buddy and takes its accessible name.
     void addField(const QString &field, const QString &label, QWidget *editor, const QString &help = {});
     void addWide(QWidget *widget); ///< over both columns
     /// A field without a label, over both columns: a table.
     void addWideField(const QString &field, QWidget *editor);
     void setFieldVisible(const QString &field, bool visible);
+    /// An empty field shows its message only after this, or after it had the focus.
+    void setVisited(const QString &field);
     /// Shows the messages of each field; a message belongs to the longest field name that it begins with. Returns those that found none.
     std::vector<std::pair<QString, FieldMessage>> setMessages(
         const std::vector<std::pair<QString, FieldMessage>> &messages);
@@ -56,13 +60,13 @@ private:
     struct Row {
         QLabel *label = nullptr; ///< null for a wide field
         QWidget *editor = nullptr;
-        QLabel *help = nullptr;
+        QWidget *help = nullptr;
         QLabel *message = nullptr;
         bool visible = true;
         bool customized = false;
         bool announcedValue = false; ///< the fold has opened for the non-default value
         QString announcedMessage;    ///< the message for which the fold has opened
-        bool left = false;           ///< somebody was in it
+        bool isVisited = false;
     };
 
     const QString page_;

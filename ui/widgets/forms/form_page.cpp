@@ -42,7 +42,8 @@ void alignLabels(const QList<Form *> &forms)
     for (const Form *form : forms) {
         for (const QLabel *label : form->findChildren<QLabel *>(Qt::FindDirectChildrenOnly)) {
             if (label->buddy() != nullptr)
-                longest = std::max(longest, label->sizeHint().width());
+                longest = std::max(longest, label->sizeHint().width()
+                                                + (label->property("hasHelp").toBool() ? Form::helpWidth : 0));
         }
     }
     for (const Form *form : forms)
@@ -210,6 +211,7 @@ bool FormPage::reveal(const QString &field)
     for (QString name = field; !name.isEmpty(); name.chop(1)) {
         for (Form *form : allForms()) {
             if (form->isFieldVisible(name)) {
+                form->setVisited(name);
                 reveal(form->editor(name));
                 return true;
             }
@@ -278,7 +280,7 @@ bool FormPage::eventFilter(QObject *watched, QEvent *event)
 
 void FormPage::arrange()
 {
-    const bool below = width() < narrow;
+    const bool below = width() < narrow || side_->layout()->count() == 0;
     const int bar = scroll_->verticalScrollBar()->sizeHint().width() + 4;
     auto *place = static_cast<QVBoxLayout *>((below ? scroll_ : sideScroll_)->widget()->layout());
     if (place->indexOf(side_) < 0)
@@ -287,6 +289,7 @@ void FormPage::arrange()
     scroll_->widget()->layout()->setContentsMargins(0, 0, 4, 0); // the bar stands beside the cards, not at them
     const int room = width() - 2 * 16 - 10;
     if (below) {
+        scroll_->setMinimumWidth(0);
         scroll_->setMaximumWidth(QWIDGETSIZE_MAX);
         return;
     }

@@ -1,6 +1,7 @@
 #include "ui/widgets/forms/meaning_card.h"
 
 #include "ui/theme/fonts.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -31,18 +32,26 @@ void MeaningCard::setMeanings(const std::vector<Meaning> &meanings)
     grid->setColumnStretch(1, 1);
     int row = 0;
     for (const Meaning &meaning : meanings_) {
-        if (row > 0)
-            grid->setRowMinimumHeight(row++, 10);
-        if (meaning.state)
-            grid->addWidget(new StateIcon(*meaning.state), row, 0, Qt::AlignTop);
-        QLabel *title = textLabel(meaning.title);
-        title->setFont(boldFont());
-        grid->addWidget(title, row, meaning.state ? 1 : 0, 1, meaning.state ? 1 : 2);
-        ++row;
         QLabel *text = textLabel(meaning.text);
         text->setForegroundRole(QPalette::PlaceholderText);
-        grid->addWidget(text, row++, meaning.state ? 1 : 0, 1, meaning.state ? 1 : 2);
+        text->setContentsMargins(0, 0, 0, 8);
+        if (meaning.state || meaning.isShown) {
+            if (meaning.state)
+                grid->addWidget(new StateIcon(*meaning.state), row, 0, Qt::AlignTop);
+            QLabel *title = textLabel(meaning.title);
+            title->setFont(boldFont());
+            grid->addWidget(title, row++, meaning.state ? 1 : 0, 1, -1);
+        } else {
+            auto *fold = new Fold(meaning.title, text);
+            grid->addWidget(fold, row++, 0, 1, -1, Qt::AlignLeft);
+            connect(fold, &Fold::toggled, this, [this, title = meaning.title](bool isOpen) {
+                opened_ = isOpen ? opened_ + QSet{title} : opened_ - QSet{title};
+            });
+        }
+        grid->addWidget(text, row++, meaning.state ? 1 : 0, 1, -1);
     }
+    for (Fold *fold : list_->findChildren<Fold *>())
+        fold->setChecked(opened_.contains(fold->text()));
     card_->body()->addWidget(list_);
     list_->setVisible(true);
 }

@@ -5,6 +5,8 @@
 
 #include <vector>
 
+#include <QSet>
+
 namespace howdah::ui {
 
 /// One consequence of the settings, in words.
@@ -12,10 +14,12 @@ struct Meaning {
     QString title;
     QString text;
     std::optional<State> state{}; ///< its picture before the title, where it is good or bad
+    bool isShown = false;         ///< for what concerns a loss of data
     bool operator==(const Meaning &) const = default;
 };
 
-/// The card at the right of a form: what its settings mean.
+/// The card at the right of a form: what its settings mean. Only the title of a meaning is shown until it is opened, unless
+/// it has a state or `isShown`.
 class MeaningCard final : public QWidget {
     Q_OBJECT
 
@@ -24,12 +28,12 @@ public:
 
     void setMeanings(const std::vector<Meaning> &meanings);
     [[nodiscard]] const std::vector<Meaning> &meanings() const { return meanings_; }
-    [[nodiscard]] Card *card() const { return card_; }
 
 private:
     Card *card_;
     QWidget *list_ = nullptr;
     std::vector<Meaning> meanings_;
+    QSet<QString> opened_; ///< titles
 };
 
 } // namespace howdah::ui

@@ -3,11 +3,11 @@
 #include "core/base/moment.h"
 #include "ui/document/workspace.h"
 #include "ui/monitor/operations/pause_keeper.h"
+#include "ui/widgets/confirmation.h"
 #include "ui/widgets/forms/open_editor.h"
 #include "ui/window/flows/restart_flow.h"
 #include "ui/window/project_files.h"
 
-#include <QMessageBox>
 #include <QPushButton>
 
 #include <utility>
@@ -60,7 +60,7 @@ bool LeaveFlow::askAboutWork()
             : tr("If you quit, the remaining steps are skipped. During a restore or an upgrade the database may be "
                  "down, so "
                  "Howdah first finishes the steps that cannot be interrupted. The window stays open until then."),
-        tr("Keep running"), tr("Stop and quit"), false, [this] {
+        tr("Stop and quit"), [this] {
             isClosing_ = true;
             workspace_.deployment.requestStop();
             workspace_.operations.requestStop();
@@ -81,8 +81,8 @@ bool LeaveFlow::askAboutRestart(const std::function<void()> &then)
     if (!restart_.isWaiting())
         return false;
     ask(tr("The rolling restart is about to start."),
-        tr("Without it, the deployed settings that require a restart do not take effect."), tr("Keep running"),
-        tr("Leave without the restart"), false, [this, then] {
+        tr("Without it, the deployed settings that require a restart do not take effect."),
+        tr("Leave without the restart"), [this, then] {
             restart_.cancel();
             then();
         });
@@ -95,14 +95,16 @@ bool LeaveFlow::askAboutPause(const std::function<void()> &then)
     const QDateTime now = QDateTime::currentDateTimeUtc();
     if (!end.isValid() || end <= now)
         return false;
-    QMessageBox *question = ask(tr("Automatic failover is paused until %1.").arg(clockText(end, now)),
-                                tr("Failover resumes automatically only while this window is open. Otherwise it stays "
-                                   "paused until you resume it, and no replica is promoted if the leader fails."),
-                                tr("Cancel"), tr("Leave paused"), true, [this, then] {
-                                    pause_.forget();
-                                    then();
-                                });
-    QPushButton *resume = question->addButton(tr("Resume now"), QMessageBox::AcceptRole);
+    auto *question = new Confirmation(
+        tr("Operation in progress"), tr("Automatic failover is paused until %1.").arg(clockText(end, now)),
+        tr("Failover resumes automatically only while this window is open. Otherwise it stays "
+           "paused until you resume it, and no replica is promoted if the leader fails."),
+        window_);
+    connect(question->addDiscard(tr("Leave paused")), &QPushButton::clicked, this, [this, then] {
+        pause_.forget();
+        then();
+    });
+    QPushButton *resume = question->addAnswer(tr("Resume now"));
     question->setDefaultButton(resume);
     connect(resume, &QPushButton::clicked, this, [this, then] {
         // If it does not succeed, the window stays and says why.
@@ -115,6 +117,7 @@ bool LeaveFlow::askAboutPause(const std::function<void()> &then)
             static_cast<Qt::ConnectionType>(Qt::QueuedConnection | Qt::SingleShotConnection));
         pause_.resumeNow();
     });
+    question->open();
     return true;
 }
 
@@ -134,22 +137,13 @@ void LeaveFlow::endChecks(const std::function<void()> &then)
     }
 }
 
-QMessageBox *LeaveFlow::ask(const QString &what, const QString &meaning, const QString &stay, const QString &leave,
-                            bool dangerous, const std::function<void()> &left)
+void LeaveFlow::ask(const QString &what, const QString &meaning, const QString &leave,
+                    const std::function<void()> &left)
 {
-    auto *question =
-        new QMessageBox(QMessageBox::NoIcon, tr("Operation in progress"), what, QMessageBox::NoButton, window_);
-    question->setInformativeText(meaning);
-    question->setAttribute(Qt::WA_DeleteOnClose);
-    QPushButton *keep = question->addButton(stay, QMessageBox::RejectRole);
-    QPushButton *go = question->addButton(leave, QMessageBox::DestructiveRole);
-    question->setDefaultButton(keep);
-    question->setEscapeButton(keep);
-    if (dangerous)
-        go->setProperty("tone", QStringLiteral("danger"));
-    connect(go, &QPushButton::clicked, this, left);
+    auto *question = new Confirmation(tr("Operation in progress"), what, meaning, window_);
+    question->button(QMessageBox::Cancel)->setText(tr("Keep running"));
+    connect(question->addAnswer(leave), &QPushButton::clicked, this, left);
     question->open();
-    return question;
 }
 
 } // namespace howdah::ui

@@ -4,8 +4,6 @@
 
 #include <functional>
 
-class QMessageBox;
-
 namespace howdah::ui {
 
 class PauseKeeper;
@@ -36,8 +34,7 @@ private:
     bool askAboutRestart(const std::function<void()> &then);
     /// Ends a check and a comparison, which change nothing on the hosts; `then` follows.
     void endChecks(const std::function<void()> &then);
-    QMessageBox *ask(const QString &what, const QString &meaning, const QString &stay, const QString &leave,
-                     bool dangerous, const std::function<void()> &left);
+    void ask(const QString &what, const QString &meaning, const QString &leave, const std::function<void()> &left);
 
     Workspace &workspace_;
     ProjectFiles &files_;

@@ -17,7 +17,7 @@
 
 namespace howdah::ui {
 
-SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QWidget *window)
+SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QAction &add, QWidget *window)
     : QObject(window),
       workspace_(workspace),
       recent_(recent),
@@ -29,7 +29,13 @@ SiteFlow::SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QW
         QAction *action = actions_[id] = menu.addAction(text);
         connect(action, &QAction::triggered, this, task);
     };
-    offer(TaskId::SiteAdd, tr("&Add standby site…"), [this] { addStandby(); });
+    actions_[TaskId::SiteAdd] = &add;
+    connect(&add, &QAction::triggered, this, &SiteFlow::addStandby);
+    const auto showMenu = [&menu, &workspace] {
+        menu.menuAction()->setVisible(hasPeerSite(workspace.document.project()));
+    };
+    connect(&workspace.document, &ProjectDocument::changed, this, showMenu);
+    showMenu();
     offer(TaskId::None, tr("&Open the other site"),
           [this] { withPeer([this](const PeerFiles &peer) { openSite(peer.path); }); });
     offer(TaskId::DeployBothSites, tr("&Update both sites…"),
@@ -82,6 +88,7 @@ void SiteFlow::updateActions()
         action->setEnabled(obstacle.isEmpty());
         action->setToolTip(obstacle);
     }
+    actions_[TaskId::SiteAdd]->setVisible(!hasPeerSite(project) && !project.isForeign());
 }
 
 void SiteFlow::addStandby()

@@ -17,7 +17,7 @@ class SiteFlow final : public QObject {
     Q_OBJECT
 
 public:
-    SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QWidget *window);
+    SiteFlow(Workspace &workspace, RecentProjects &recent, QMenu &menu, QAction &add, QWidget *window);
 
     /// `id` must be a task of this menu.
     [[nodiscard]] QAction *actionFor(TaskId id) const { return actions_.at(id); }

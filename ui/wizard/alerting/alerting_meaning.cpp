@@ -18,10 +18,13 @@ std::vector<Meaning> alertingMeanings(const Project &project, const QStringList 
     if (project.isForeign())
         return {{AlertingText::tr("Not available for this cluster"),
                  AlertingText::tr("Howdah did not set up this cluster, and installs nothing on its hosts. Adopt the "
-                                  "cluster, or run howdahctl status --nagios from your monitoring system.")}};
+                                  "cluster, or run howdahctl status --nagios from your monitoring system."),
+                 State::Off}};
     if (!monitoring.prometheus && !own)
         return {{AlertingText::tr("You can skip this step"),
-                 AlertingText::tr("Failover and backups work without it. You can add alerting to a running cluster.")},
+                 AlertingText::tr("Failover and backups work without it. You can add alerting to a running cluster."),
+                 {},
+                 true},
                 {AlertingText::tr("Without a monitoring system"),
                  AlertingText::tr("Let Howdah deploy Prometheus and Alertmanager. They notify you by e-mail, webhook, "
                                   "Slack or PagerDuty.")},
@@ -33,7 +36,9 @@ std::vector<Meaning> alertingMeanings(const Project &project, const QStringList 
             {AlertingText::tr("Prometheus and Alertmanager run on %1").arg(hosts.join(QStringLiteral(", "))),
              hosts.size() == 1
                  ? AlertingText::tr("If this host fails, no alerts are sent. Only a heartbeat reports that.")
-                 : AlertingText::tr("Each host works independently, so you receive each alert from all of them.")});
+                 : AlertingText::tr("Each host works independently, so you receive each alert from all of them."),
+             {},
+             true});
         meanings.push_back({AlertingText::tr("Disk use is limited"),
                             AlertingText::tr("Metrics are deleted after %n day(s), or when they exceed %1 MB.", nullptr,
                                              monitoring.retainDays)
@@ -42,7 +47,9 @@ std::vector<Meaning> alertingMeanings(const Project &project, const QStringList 
     if (own)
         meanings.push_back({AlertingText::tr("Your Prometheus scrapes the hosts"),
                             AlertingText::tr("Deploy to open the metrics ports to the scrapers. Then export the "
-                                             "configuration, and add it to your Prometheus and Grafana.")});
+                                             "configuration, and add it to your Prometheus and Grafana."),
+                            {},
+                            true});
     return meanings;
 }
 

@@ -39,7 +39,8 @@ Meaning loss(const Project &project)
             : project.backup.type != RepositoryType::S3
                 ? BackupsPage::tr("The repository has all data except about the last minute of WAL.")
                 : BackupsPage::tr("The bucket has all data except about the last minute of WAL."),
-            {}};
+            {},
+            path};
 }
 
 Meaning secrecy(const BackupSettings &backup)
@@ -49,7 +50,8 @@ Meaning secrecy(const BackupSettings &backup)
             BackupsPage::tr("Access to backups"),
             BackupsPage::tr(
                 "Backups cannot be restored without the passphrase. Keep a copy of the secrets outside this computer."),
-            {}};
+            {},
+            true};
     return {BackupsPage::tr("Access to backups"),
             backup.type == RepositoryType::S3
                 ? BackupsPage::tr("Backups are not encrypted: anyone who can read the bucket can read all data.")

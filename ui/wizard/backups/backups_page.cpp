@@ -58,7 +58,7 @@ void BackupsPage::addRestoreFields(Form *form)
         replicas, field("replicas_from_backup"), tr("Change how replicas are created"),
         [](auto &project) -> auto & { return project.backup.replicasFromBackup; });
 
-    auto *start = new QCheckBox(tr("Start from the latest backup"));
+    auto *start = new QCheckBox(tr("Start from the backups of a cluster that no longer runs"));
     form->addField(field("start_from_backup"), tr("New cluster"), start,
                    tr("For disaster recovery: restores the backups of an earlier cluster with the same name. That "
                       "cluster must no longer be running on any host."));

@@ -3,6 +3,7 @@
 
 #include "ui/document/questions/question_stack.h"
 #include "ui/theme/icons.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/forms/open_editor.h"
 #include "ui/wizard/hosts/access_form.h"
 #include "ui/wizard/hosts/automatic_check.h"
@@ -30,7 +31,7 @@
 namespace howdah::ui {
 
 HostsPage::HostsPage(Workspace &workspace, QWidget *parent)
-    : Page(tr("Hosts"), tr("Checking the hosts changes nothing on them."), parent),
+    : Page(tr("Hosts"), {}, parent),
       workspace_(workspace),
       automatic_(new AutomaticCheck(workspace, *this)),
       access_(new AccessForm(workspace.document)),
@@ -38,6 +39,7 @@ HostsPage::HostsPage(Workspace &workspace, QWidget *parent)
       questions_(new QuestionStack(workspace.interaction)),
       changedKey_(new ChangedKeyCard(workspace)),
       reach_(new ReachCard(workspace)),
+      reachFold_(new Fold({}, reach_)),
       details_(new DetailsCard),
       check_(new QPushButton(icon(QStringLiteral("view-refresh")), tr("Check h&osts")))
 {
@@ -47,6 +49,7 @@ HostsPage::HostsPage(Workspace &workspace, QWidget *parent)
     buildBody();
     connect(&workspace.document, &ProjectDocument::changed, this, &HostsPage::followProject);
     connect(&workspace.knowledge, &HostKnowledge::changed, this, &HostsPage::showDetails);
+    connect(&workspace.knowledge, &HostKnowledge::changed, this, &HostsPage::followReach);
     connect(&workspace.check, &HostCheck::runningChanged, this, &HostsPage::followCheck);
     connect(&workspace.check, &HostCheck::finished, this, &HostsPage::showFirstProblem);
     connect(&workspace.deployment, &Deployment::started, this, &HostsPage::followCheck);
@@ -99,6 +102,7 @@ void HostsPage::buildBody()
     stack->setSpacing(10);
     stack->addWidget(questions_);
     stack->addWidget(changedKey_);
+    stack->addWidget(reachFold_, 0, Qt::AlignLeft);
     stack->addWidget(results, 1);
 
     auto *top = new QVBoxLayout;
@@ -141,10 +145,23 @@ void HostsPage::followProject()
     if (form_ != nullptr && now != hosts_)
         form_->closeDown(); // its row may be another host's
     hosts_ = now;
-    reach_->setVisible(hosts_ > 0);
     details_->setVisible(hosts_ > 0);
     fitTable();
     followCheck();
+    followReach();
+}
+
+/// The table of connections opens by itself for a blocked port, and is not offered before a check.
+void HostsPage::followReach()
+{
+    bool isBlocked = false;
+    for (int row = 0; row < reach_->model()->rowCount(); ++row)
+        isBlocked = isBlocked || reach_->model()->hasProblem(row);
+    const bool isChecked = isBlocked || (hosts_ > 0 && workspace_.knowledge.checkedAt().isValid());
+    reachFold_->setText(isBlocked ? tr("Connectivity: blocked ports") : tr("Connectivity"));
+    reachFold_->setVisible(isChecked);
+    if (std::exchange(wasBlocked_, isBlocked) != isBlocked || !isChecked)
+        reachFold_->setChecked(isBlocked);
 }
 
 void HostsPage::followCheck()
@@ -156,7 +173,7 @@ void HostsPage::followCheck()
     check_->setEnabled(running || (hosts_ > 0 && !deploying));
     check_->setToolTip(deploying     ? tr("A deployment is running and checks the hosts itself.")
                        : hosts_ == 0 ? tr("Add a host first.")
-                                     : QString());
+                                     : tr("Checking the hosts changes nothing on them."));
     showDetails();
 }
 

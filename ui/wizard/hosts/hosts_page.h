@@ -14,6 +14,7 @@ class AccessForm;
 class AutomaticCheck;
 class ChangedKeyCard;
 class DetailsCard;
+class Fold;
 class HostTable;
 class Popover;
 class QuestionStack;
@@ -45,6 +46,7 @@ private:
     void buildBody();
     void followProject();
     void followCheck();
+    void followReach();
     void addHost();
     void addHosts(const std::vector<ListedHost> &hosts);
     void pasteHosts();
@@ -63,6 +65,8 @@ private:
     QuestionStack *questions_;
     ChangedKeyCard *changedKey_;
     ReachCard *reach_;
+    Fold *reachFold_;
+    bool wasBlocked_ = false;
     DetailsCard *details_;
     QPushButton *check_;
     QPointer<Popover> form_;

@@ -47,18 +47,17 @@ QSpinBox *endpointNumber(int maximum, const QString &zero = {})
 
 } // namespace
 
-void addEndpointFields(FormPage &page, Workspace &workspace, FieldBindings &bindings)
+void addEndpointFields(Form *form, Workspace &workspace, FieldBindings &bindings)
 {
-    Form *form = page.addForm({});
     auto *pooling = new QCheckBox(NetworkPage::tr("Run &PgBouncer on the load balancers"));
-    form->addField(
-        QStringLiteral("pooler.enabled"), NetworkPage::tr("Connection pooling"), pooling,
-        NetworkPage::tr(
-            "Clients stay connected during a switchover, but transaction mode breaks session "
-            "state: SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in earlier "
-            "versions, a client can run SQL as another user (CVE-2026-145683), and before 1.26.0 it can crash or hang "
-            "the pooler "
-            "without a login (CVE-2026-6664, -6668, -19888)."));
+    form->addField(QStringLiteral("pooler.enabled"), NetworkPage::tr("Connection pooling"), pooling,
+                   NetworkPage::tr("Clients stay connected during a switchover."));
+    QLabel *limits = mutedLabel(NetworkPage::tr(
+        "Transaction mode breaks SET, LISTEN, advisory locks and temporary tables. Use PgBouncer 1.26.2 or later: in "
+        "earlier versions, a client can run SQL as another user."));
+    limits->setWordWrap(true);
+    form->addWide(limits);
+    bindings.follow([limits](const Project &project) { limits->setVisible(project.pooler.enabled); });
     bindings.bind(
         pooling, QStringLiteral("pooler.enabled"), NetworkPage::tr("Change connection pooling"),
         [](auto &project) -> auto & { return project.pooler.enabled; });

@@ -7,7 +7,7 @@
 namespace howdah::ui {
 
 /// The card with the pooler's checkbox and the virtual IP.
-void addEndpointFields(FormPage &page, Workspace &workspace, FieldBindings &bindings);
+void addEndpointFields(Form *form, Workspace &workspace, FieldBindings &bindings);
 /// Their advanced topics, which are listed only while the feature is on.
 void addEndpointTopics(FormPage &page, FieldBindings &bindings);
 

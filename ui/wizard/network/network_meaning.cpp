@@ -34,9 +34,7 @@ Meaning balancer(const Project &project)
                 NetworkPage::tr("Clients must list all members and set target_session_attrs, which old drivers lack."),
                 {}};
     if (balancers == 1)
-        return {title,
-                NetworkPage::tr("PostgreSQL keeps running, but only direct connections from the client networks work. "
-                                "For redundancy, add a second load balancer and list both in connection strings."),
+        return {title, NetworkPage::tr("Only direct connections to the members work. Add a second load balancer."),
                 State::Warning};
     if (hasVirtualIp(project))
         return {title, NetworkPage::tr("The virtual IP moves to another load balancer, and clients reconnect."), {}};

@@ -67,8 +67,9 @@ NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
       ports_(new PortModel(workspace, this)),
       table_(new QTableView)
 {
-    addEndpointFields(*this, workspace, *bindings_);
-    addPorts();
+    Form *endpoints = addForm({});
+    addEndpointFields(endpoints, workspace, *bindings_);
+    addPorts(endpoints);
     addEndpointTopics(*this, *bindings_);
     addPlaces();
     addTls();
@@ -81,7 +82,7 @@ NetworkPage::NetworkPage(Workspace &workspace, QWidget *parent)
     follow();
 }
 
-void NetworkPage::addPorts()
+void NetworkPage::addPorts(Form *endpoints)
 {
     for (int row = 0; row < ports_->rowCount(); ++row) {
         const QString service = ports_->index(row, PortModel::Service).data().toString();
@@ -113,14 +114,15 @@ void NetworkPage::addPorts()
     header->resizeSection(PortModel::Port, 84);
     header->resizeSection(PortModel::Found, 124);
     table_->setFixedHeight(28 + ports_->rowCount() * portRowHeight + 2 * table_->frameWidth());
-    Form *form = addForm(tr("Ports"), tr("all hosts use the same ports; click a port to change it"));
+    Form *form = advanced(tr("Ports"));
+    form->addWide(mutedLabel(tr("All hosts use the same ports. Click a port to change it.")));
     form->addWideField(portsField, table_);
     useFreePorts_ = new QPushButton;
     useFreePorts_->setSizePolicy(QSizePolicy::Maximum, QSizePolicy::Fixed);
     useFreePorts_->setToolTip(tr("Another HAProxy instance on a load balancer already uses some of these ports."));
-    form->addWide(useFreePorts_);
+    endpoints->addWide(useFreePorts_);
     connect(useFreePorts_, &QPushButton::clicked, this, [this] {
-        table_->setFocus(); // the button disappears
+        reveal(table_); // the button disappears
         workspace_.document.edit(tr("Change a port"), {},
                                  [free = freePorts()](Project &project) { project.haproxy = free; });
     });
@@ -273,7 +275,12 @@ void NetworkPage::follow()
     messages.insert(messages.end(), ofPorts.begin(), ofPorts.end());
     if (const std::optional<FieldMessage> cloud = cloudMessage(workspace_))
         messages.emplace_back(QStringLiteral("haproxy.virtual_ip"), *cloud);
-    setFieldStates(messages, customizedKeys(workspace_.document.project()));
+    QStringList customized = customizedKeys(workspace_.document.project());
+    for (int row = 0; row < ports_->rowCount(); ++row) {
+        if (customized.contains(PortModel::fieldOf(row)))
+            customized << portsField;
+    }
+    setFieldStates(messages, customized);
     meaning_->setMeanings(networkMeanings(workspace_.document.project()));
     showConnections();
     offerFreePorts();

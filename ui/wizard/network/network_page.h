@@ -20,7 +20,7 @@ public:
     explicit NetworkPage(Workspace &workspace, QWidget *parent = nullptr);
 
 private:
-    void addPorts();
+    void addPorts(Form *endpoints);
     void addPlaces();
     void addTls();
     void addFirewall();

@@ -128,17 +128,18 @@ void ExtensionsField::change(const QWidget *by)
                    });
 }
 
-void addExtensionFields(Form *form, FieldBindings &bindings)
+void addExtensionFields(Form *form, FormPage &page, FieldBindings &bindings)
 {
     form->addField(extensionsField, PostgresPage::tr("E&xtensions"), new ExtensionsField(bindings));
     const auto companions = QStringLiteral("postgres.postgis_exclude");
-    form->addField(
+    Form *topic = page.advanced(QStringLiteral("PostGIS"));
+    topic->addField(
         companions, PostgresPage::tr("Create with PostGIS"), postgisCompanionBoxes(bindings),
         PostgresPage::tr(
             "The topology and geocoder extensions add to search_path. Existing extensions are never dropped."));
-    bindings.follow([form, companions](const Project &project) {
-        form->setFieldVisible(companions, project.postgres.extensions.contains(QLatin1String("postgis"))
-                                              || !project.postgres.postgisExclude.isEmpty());
+    bindings.follow([&page, topic](const Project &project) {
+        page.setTopicVisible(topic, project.postgres.extensions.contains(QLatin1String("postgis"))
+                                        || !project.postgres.postgisExclude.isEmpty());
     });
 }
 

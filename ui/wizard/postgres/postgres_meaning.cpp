@@ -59,7 +59,8 @@ Meaning lostWrites(const Project &project)
 {
     return {PostgresPage::tr("Data loss on failover (RPO)"),
             expectedFailover(project.patroni, project.postgres.parameters).dataLoss,
-            {}};
+            {},
+            true};
 }
 
 Meaning later(const Project &project)
@@ -82,7 +83,7 @@ Meaning later(const Project &project)
 
 std::vector<Meaning> postgresMeanings(const Project &project, const std::optional<MemberSize> &size)
 {
-    return {leaderDies(project), lostWrites(project), memory(project, size), later(project)};
+    return {lostWrites(project), leaderDies(project), memory(project, size), later(project)};
 }
 
 } // namespace howdah::ui

@@ -25,7 +25,7 @@ PostgresPage::PostgresPage(Workspace &workspace, QWidget *parent)
     addClientNetworksField(form, workspace, *bindings_);
     addSynchronousModeField(form, *bindings_);
     addFailoverPresetField(form, *this, *bindings_);
-    addExtensionFields(form, *bindings_);
+    addExtensionFields(form, *this, *bindings_);
     form->addField(QStringLiteral("postgres.databases"), tr("Databases"), new DatabasesField(workspace.document));
 
     advanced(tr("Passwords"))->addWide(new PasswordsCard(workspace));

@@ -13,7 +13,7 @@ void addDataDirectoryField(Form *form, Workspace &workspace, FieldBindings &bind
 void addClientNetworksField(Form *form, Workspace &workspace, FieldBindings &bindings);
 void addSynchronousModeField(Form *form, FieldBindings &bindings);
 void addFailoverPresetField(Form *form, FormPage &page, FieldBindings &bindings);
-void addExtensionFields(Form *form, FieldBindings &bindings);
+void addExtensionFields(Form *form, FormPage &page, FieldBindings &bindings);
 
 void addInitializationFields(Form *form, FieldBindings &bindings);
 void addFailoverFields(Form *form, FieldBindings &bindings);

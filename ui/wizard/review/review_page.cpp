@@ -1,11 +1,9 @@
 #include "ui/wizard/review/review_page.h"
 
 #include "core/plan/restore/verified_restore.h"
-#include "ui/document/sentence.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/empty_text.h"
-#include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/save_file.h"
 #include "ui/widgets/text.h"
@@ -39,8 +37,6 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
       running_(new InlineQuestion(Tone::Accent)),
       notice_(new InlineQuestion(Tone::Warn)),
       staleFiles_(new StaleFilesCard(workspace)),
-      question_(new InlineQuestion(Tone::Accent)),
-      erase_(new TypeToConfirm({}, {})),
       tabs_(new QTabWidget),
       filter_(new QLineEdit),
       tree_(new QTreeView),
@@ -64,13 +60,8 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     body()->addWidget(notice_);
     body()->addWidget(staleFiles_);
     connect(staleFiles_, &StaleFilesCard::compareRequested, this, &ReviewPage::compare);
-    body()->addWidget(question_);
-    question_->addContent(erase_);
-    erase_->setProperty("changesHosts", true);
-    connect(erase_, &TypeToConfirm::confirmed, this, [this] { goOn(false); });
     body()->addWidget(tabs_, 1);
     notice_->setVisible(false);
-    question_->setVisible(false);
 
     connect(list_, &GateList::acceptRequested, &workspace_.document, &ProjectDocument::acceptWarning);
     connect(&workspace_.document, &ProjectDocument::changed, this, &ReviewPage::refresh);
@@ -181,7 +172,6 @@ void ReviewPage::compare()
 {
     if (workspace_.comparison.isRunning() || !cannotCompare().isEmpty())
         return;
-    question_->setVisible(false);
     workspace_.compare();
 }
 
@@ -207,12 +197,9 @@ void ReviewPage::refresh()
         shown_ = gate_.compared;
         if (shown_)
             history_.read(shown_->project.cluster);
-        question_->setVisible(false);
         staleFiles_->setComparison(shown_);
         showPlan();
     }
-    if (!gate_.open)
-        question_->setVisible(false);
     // An empty list would report that there are no blockers.
     if (gate_.items.empty() && !gate_.open)
         list_->setItems({{State::Waiting, gate_.reason, {}, {}, false}});
@@ -232,7 +219,7 @@ void ReviewPage::refreshButtons()
     compare_->setToolTip(comparing ? QString() : why);
     export_->setEnabled(shown_ && shown_->isComplete());
     deploy_->setText(gate_.nothingToDo ? tr("Re&peat verification") : tr("De&ploy…"));
-    deploy_->setEnabled(gate_.open && !question_->isVisibleTo(this));
+    deploy_->setEnabled(gate_.open);
     deploy_->setToolTip(gate_.reason);
     // One primary button: what comes next.
     const bool first = !gate_.open && why.isEmpty();
@@ -240,6 +227,7 @@ void ReviewPage::refreshButtons()
     compare_->setIcon(icon(comparing ? QStringLiteral("media-playback-stop") : QStringLiteral("view-refresh")));
     deploy_->setDefault(gate_.open && gate_.losses == 0);
     reason_->setText(gate_.reason);
+    reason_->setVisible(!gate_.open);
     const bool isBlocked =
         std::ranges::any_of(gate_.items, [](const GateItem &item) { return item.state == State::Problem; });
     notes_->setTone(isBlocked ? std::optional(Tone::Problem) : std::nullopt);
@@ -278,9 +266,8 @@ void ReviewPage::refreshNotice()
     else if (gate_.nothingToDo)
         setSubtitle(tr("Nothing to do: %1 hosts match the project.").arg(shown_->project.hosts.size()));
     else
-        setSubtitle(workspace_.hasUnfinishedDeployment()
-                        ? tr("These are the remaining steps of the deployment.")
-                        : tr("This is the deployment plan. Nothing has been changed yet."));
+        setSubtitle(workspace_.hasUnfinishedDeployment() ? tr("These are the remaining steps of the deployment.")
+                                                         : tr("Nothing has been changed yet."));
     running_->setVisible(running);
     notice_->setVisible(!gate_.stale.isEmpty() && !comparing && !running);
     notice_->setHeadline(tr("Compare again before you deploy."));
@@ -316,96 +303,9 @@ void ReviewPage::deploy()
     if (!gate_.open)
         return;
     if (gate_.nothingToDo)
-        Q_EMIT deployRequested(shown_, {});
+        Q_EMIT verificationRequested(shown_);
     else
-        ask();
-}
-
-QString ReviewPage::consequences() const
-{
-    constexpr qsizetype most = 4; // lines of a section; the summary below has them all
-    QStringList lines;
-    for (const SummarySection &section : sectionsOf(summary_)) {
-        if (!section.needsConfirmation)
-            continue;
-        QStringList shown = section.lines.mid(0, most);
-        if (section.lines.size() > most)
-            shown << tr("%n more in the summary", nullptr, static_cast<int>(section.lines.size() - most));
-        lines << QStringLiteral("%1 – %2").arg(
-            section.title, breakable(shown.join(section.isReduction ? QStringLiteral(" ") : QStringLiteral("; "))));
-    }
-    return lines.join(QLatin1Char('\n'));
-}
-
-void ReviewPage::ask()
-{
-    const Peril peril{shown_->project.cluster, shown_->plan.losses()};
-    const int losses = gate_.losses;
-    question_->clearButtons();
-    question_->setTone(losses > 0 ? Tone::Problem : summary_.reductions.empty() ? Tone::Accent : Tone::Warn);
-    const QString work = consequences() + QLatin1Char('\n') + tr("You can stop at any time and resume later.");
-    QPushButton *go = nullptr;
-    QPushButton *cancel = nullptr;
-    if (losses > 0) {
-        const bool onlyDisks = std::ranges::all_of(
-            shown_->plan.steps, [](const howdah::Step &step) { return erasesDisks(step) || step.losses().empty(); });
-        const QString text = !onlyDisks    ? tr("Deploy and accept the loss")
-                             : losses == 1 ? tr("Deploy and erase 1 disk")
-                                           : tr("Deploy and erase %n disks", nullptr, losses);
-        QStringList lost;
-        QStringList facts;
-        for (const Loss &loss : peril.losses) {
-            lost << loss.what;
-            const bool areSentences = loss.facts.value(0).endsWith(u'.');
-            facts << sentence(shown_->project, loss.facts.join(QLatin1String(areSentences ? " " : ", ")));
-        }
-        facts.removeAll(QString());
-        question_->setHeadline(
-            (onlyDisks ? tr("This cannot be undone. It erases %1") : tr("This deployment removes %1"))
-                .arg(lost.join(QStringLiteral("; "))));
-        question_->setDetail((facts << consequences()).join(QLatin1Char('\n')));
-        cancel = question_->addButton(tr("Cancel"));
-        cancel->setDefault(true);
-        erase_->setPrompt(tr("Type %1 to confirm:").arg(peril.name));
-        erase_->setButton(text);
-        erase_->setExpected(peril.name);
-    } else {
-        question_->setHeadline(tr("Deploy %1 now?").arg(shown_->project.cluster));
-        question_->setDetail(work);
-        go = question_->addButton(tr("Deplo&y now"));
-        if (!summary_.awaitRestart.isEmpty()) {
-            question_->setDetail(work + u'\n' + tr("The restart stops writes while the leader restarts."));
-            QPushButton *restart = question_->addButton(tr("Deploy and &restart"));
-            restart->setProperty("changesHosts", true);
-            connect(restart, &QPushButton::clicked, this, [this] { goOn(true); });
-        }
-        cancel = question_->addButton(tr("Cancel"));
-        go->setDefault(true);
-    }
-    erase_->setVisible(losses > 0);
-    connect(cancel, &QPushButton::clicked, this, [this] {
-        question_->setVisible(false);
-        refreshButtons();
-        deploy_->setFocus();
-    });
-    if (go != nullptr) {
-        go->setProperty("changesHosts", true);
-        connect(go, &QPushButton::clicked, this, [this] { goOn(false); });
-    }
-    question_->setVisible(true);
-    (go == nullptr ? cancel : go)->setFocus();
-    refreshButtons();
-}
-
-void ReviewPage::goOn(bool restart)
-{
-    question_->setVisible(false);
-    const Result<Consent> consent = Consent::typed({shown_->project.cluster, shown_->plan.losses()}, erase_->typed());
-    // What was agreed to is what is shown; if anything moved meanwhile, it is asked again.
-    if (consent && deployGate(workspace_, QDateTime::currentDateTimeUtc()).open
-        && shown_ == workspace_.comparison.latest())
-        Q_EMIT deployRequested(shown_, *consent, restart);
-    refresh();
+        Q_EMIT confirmationRequested();
 }
 
 } // namespace howdah::ui

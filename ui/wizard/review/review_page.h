@@ -22,7 +22,6 @@ class EmptyText;
 class GateList;
 class InlineQuestion;
 class StaleFilesCard;
-class TypeToConfirm;
 class ItemView;
 class PlanModel;
 class PlanSummaryView;
@@ -40,13 +39,13 @@ public:
     [[nodiscard]] QPushButton *deployButton() const { return deploy_; }
     void compare();
     void exportPlan();
-    /// As the button does: asks once more inside the page, then deployRequested().
+    /// As the button does: emits one of the first two signals.
     void deploy();
 
 Q_SIGNALS:
-    /// With the consent to what the plan destroys. `restart`: a rolling restart is to follow.
-    void deployRequested(std::shared_ptr<const howdah::ui::ComparedPlan> compared, const howdah::Consent &consent,
-                         bool restart = false);
+    void confirmationRequested();
+    /// For a plan without steps, which is only verified.
+    void verificationRequested(std::shared_ptr<const howdah::ui::ComparedPlan> compared);
     /// The page of the deployment that is going on is wanted.
     void runRequested();
 
@@ -68,9 +67,6 @@ private:
     [[nodiscard]] QString progressText() const;
     [[nodiscard]] QString cannotCompare() const;
     [[nodiscard]] QString whyNoPlan() const; ///< "" = there is one
-    [[nodiscard]] QString consequences() const;
-    void ask();
-    void goOn(bool restart);
 
     Workspace &workspace_;
     DeployGate gate_;
@@ -85,8 +81,6 @@ private:
     InlineQuestion *running_;
     InlineQuestion *notice_;
     StaleFilesCard *staleFiles_;
-    InlineQuestion *question_;
-    TypeToConfirm *erase_;
     QTabWidget *tabs_;
     QLineEdit *filter_;
     QTreeView *tree_;

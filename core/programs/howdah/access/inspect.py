@@ -1,6 +1,7 @@
 """Reports the sessions of a server and, on the leader, where its privileges differ from the record. It changes nothing."""
 
 import collections
+import contextlib
 from typing import Any, Dict, List, Tuple
 
 from howdah.access.catalog import Catalog, Items, query_json
@@ -31,6 +32,7 @@ LOGINS_SQL = """SELECT jsonb_object_agg(rolname, jsonb_build_object('login', rol
     FROM pg_roles AS role WHERE rolname !~ '^pg_'"""
 
 OWNERS_SQL = "SELECT coalesce(jsonb_object_agg(datname, pg_get_userbyid(datdba)), '{}') FROM pg_database WHERE datallowconn AND NOT datistemplate"
+SIZES_SQL = "SELECT coalesce(jsonb_object_agg(datname, pg_database_size(oid)), '{}') FROM pg_database WHERE datallowconn AND NOT datistemplate"
 
 
 def finding(kind: str, subject: str, names: List[str]) -> List[Finding]:
@@ -104,4 +106,6 @@ def inspect_access(socket: str, databases: str) -> Dict[str, Any]:
     logins = query_json(socket, LIMITS + LOGINS_SQL % sql_string(databases))
     for name in set(logins).intersection(catalog.roles):
         logins[name]["login"] &= catalog.roles[name]["items"]["login"] == "on"
+    with contextlib.suppress(SystemExit):  # millions of files take too long, and the rest of the report is still of use
+        report["sizes"] = query_json(socket, LIMITS + "SET statement_timeout = '3s';\n" + SIZES_SQL)
     return dict(report, findings=findings, databases=query_json(socket, LIMITS + OWNERS_SQL), logins=logins)

@@ -20,6 +20,9 @@ namespace howdah::test {
             const double load = (1 + 0.08 * std::sin(ago / 23.0 + place) + 0.1 * std::sin(ago / 170.0)) / (1 + place);
             Reading reading{now - ago, 15, {900 * load * (1 + batch), std::round(80 * load)}};
             reading[Figure::Disk] = 44 + 2 * place - ago / 600.0;
+            reading[Figure::Cpu] = 35 * load * (1 + batch);
+            reading[Figure::Memory] = 31 + 4 * batch - place;
+            reading[Figure::DiskBusy] = 9 * load + 55 * batch;
             if (place == 0) {
                 reading[Figure::Wal] = 2e6 * load + 1.2e7 * batch;
                 reading[Figure::Checkpoints] = ago % 300 == 60 ? 1 : 0;
@@ -31,6 +34,7 @@ namespace howdah::test {
         }
         const HistoryFile file = HistoryFile::of(project.id, host->name);
         QFile::remove(file.path());
+        QFile::remove(file.hostPath());
         if (!file.add(readings))
             return false;
         ++place;

@@ -1,3 +1,4 @@
+#include "tests/support/ui/scene.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/inspector/inspector.h"
@@ -222,28 +223,25 @@ TEST_F(Monitor, ColumnsThatGaveWayComeBackAsWideAsTheirHeads)
     EXPECT_FALSE(table->horizontalScrollBar()->isVisible());
 }
 
-/// The names of groups and the figure at the end give way; what can be done does not.
-TEST_F(Monitor, ANarrowToolBarKeepsItsButtonsAndNoNameWithoutOne)
+TEST_F(Monitor, ANarrowToolBarKeepsItsButtons)
 {
     show();
-    auto *bar = page_.findChild<QToolBar *>();
-    const auto shown = [&](const QString &text) {
-        const auto labels = bar->findChildren<QLabel *>();
-        return std::any_of(labels.begin(), labels.end(),
-                           [&](const QLabel *label) { return label->text() == text && label->isVisible(); });
-    };
-    EXPECT_TRUE(shown("Backups"));
-    EXPECT_TRUE(shown("4 of 4 hosts responding"));
     page_.resize(1024, 560);
     QTest::qWait(0);
-    EXPECT_FALSE(shown("Backups"));
-    EXPECT_FALSE(shown("4 of 4 hosts responding"));
-    EXPECT_TRUE(shown("Member pg1"));
-    EXPECT_TRUE(bar->widgetForAction(page_.actions().backUp)->isVisible());
-    page_.resize(1440, 780);
-    QTest::qWait(0);
-    EXPECT_TRUE(shown("Backups"));
-    EXPECT_TRUE(shown("4 of 4 hosts responding"));
+    EXPECT_TRUE(page_.findChild<QToolBar *>()->widgetForAction(page_.actions().reinitialize)->isVisible());
+}
+
+TEST_F(Monitor, TheTabsStayInPlaceWhenTheBannerGetsAButton)
+{
+    page_.resize(1366, 680);
+    const auto top = [&] {
+        show();
+        settle();
+        return page_.findChild<ui::MonitorTabs *>()->y();
+    };
+    const int healthy = top();
+    sample_.pause();
+    EXPECT_EQ(top(), healthy);
 }
 
 TEST_F(Monitor, AClusterWhoseLeaderIsSilentIsNotSaidToWork)

@@ -7,6 +7,8 @@
 #include "ui/monitor/restore/restore_dialog.h"
 #include "ui/monitor/topology/topology_view.h"
 #include "ui/widgets/chip.h"
+#include "ui/widgets/state_icon.h"
+#include "ui/widgets/summary_head.h"
 
 #include <gtest/gtest.h>
 
@@ -27,49 +29,19 @@ TEST(MonitorScenes, NothingIsClippedInAnyThemeAndSize)
     EXPECT_EQ(checkScenes(monitorScenes(), monitorSizes, Around::Menus).join('\n').toStdString(), "");
 }
 
-bool isAboutTestsOrKit(const ui::ChipLabel &chip)
-{
-    return chip.parent()->inherits("howdah::ui::RestoreTestBar") || chip.parent()->objectName() == u"kitMissing";
-}
-
-TEST(MonitorScenes, BackupsShortenNoCauseInANarrowWindow)
-{
-    int chips = 0;
-    for (const Scene &scene : monitorScenes()) {
-        if (!scene.name.startsWith("backups-failing"))
-            continue;
-        std::shared_ptr<void> keep;
-        const std::unique_ptr<QWidget> page(scene.make(keep));
-        page->resize(968, 560);
-        page->show();
-        settle();
-        for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-            chips += isAboutTestsOrKit(*chip) ? 0 : 1;
-            EXPECT_GE(chip->width(), chip->sizeHint().width()) << chip->chip().text.toStdString();
-        }
-    }
-    EXPECT_EQ(chips, 3);
-}
-
-/// Of the chips above the time line, those that are not green.
-QStringList doubtsOf(const QString &name)
+ui::State stateOfBackups(const QString &name)
 {
     const std::vector<Scene> scenes = monitorScenes();
     std::shared_ptr<void> keep;
     const std::unique_ptr<QWidget> page(std::ranges::find(scenes, name, &Scene::name)->make(keep));
-    QStringList doubts;
-    for (const ui::ChipLabel *chip : page->findChildren<ui::ChipLabel *>()) {
-        if (!isAboutTestsOrKit(*chip) && chip->chip().state != ui::State::Ok)
-            doubts << chip->chip().text;
-    }
-    return doubts;
+    return page->findChild<ui::SummaryHead *>()->findChild<ui::StateIcon *>()->state();
 }
 
 TEST(MonitorScenes, BackupsAreGreenOnlyWithoutAGap)
 {
-    EXPECT_TRUE(doubtsOf("backups-healthy").isEmpty());
-    EXPECT_TRUE(doubtsOf("backups-two-weeks").join('|').contains("with 1 gap"));
-    EXPECT_TRUE(doubtsOf("backups-waiting").join('|').contains("WAL archiving is delayed"));
+    EXPECT_EQ(stateOfBackups("backups-healthy"), ui::State::Ok);
+    for (const char *name : {"backups-two-weeks", "backups-waiting", "backups-failing", "backups-none"})
+        EXPECT_NE(stateOfBackups(name), ui::State::Ok) << name;
 }
 
 TEST(MonitorScenes, NoDialogClipsAnything)

@@ -88,16 +88,23 @@ TEST(ParameterModel, ShowsTheLeadersValueTheUnitAndTheRestart)
     leader.patroni = QJsonObject{{"state", "running"}, {"role", "primary"}};
     leader.patroniCluster =
         QJsonObject{{"members", QJsonArray{QJsonObject{{"name", "pg1"}, {"role", "leader"}, {"state", "running"}}}}};
-    leader.settings.emplace().inForce.insert("shared_buffers", {"16384", {"integer", "8kB"}, {}, {}, "1GB"});
+    leader.settings.emplace().inForce.insert("shared_buffers",
+                                             {"16384", {"integer", "8kB"}, {}, {}, "1GB", "Sets the buffers."});
+    leader.settings->inForce.insert("statement_timeout", {"0", {"integer", "ms"}, {}, {}});
+    workspace->document.edit("Set", {}, [](Project &project) {
+        project.postgres.parameters = {{"statement_timeout", "5"}};
+    });
     workspace->monitor.replay(sampleProject(),
                               {{"pg1", QDateTime::currentMSecsSinceEpoch(), leader, Look::Repository}});
     const auto cell = [&](const char *name, int column) { return model.index(rowOf(model, name), column); };
     EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(), "128MB");
-    EXPECT_EQ(cell("shared_buffers", ParameterModel::Running).data(ui::StateRole).value<ui::State>(),
-              ui::State::Warning);
-    EXPECT_EQ(cell("shared_buffers", ParameterModel::Unit).data(), "8kB");
-    EXPECT_NE(cell("shared_buffers", ParameterModel::Restart).data(), "");
-    EXPECT_EQ(cell("lock_timeout", ParameterModel::Restart).data(), "");
+    for (const char *name : {"shared_buffers", "statement_timeout"})
+        EXPECT_EQ(cell(name, ParameterModel::Status).data(ui::StateRole).value<ui::State>(), ui::State::Warning);
+    EXPECT_FALSE(cell("lock_timeout", ParameterModel::Status).data(ui::StateRole).isValid());
+    EXPECT_EQ(model.differing(), 2);
+    EXPECT_EQ(cell("statement_timeout", ParameterModel::Value).data(), "5ms");
+    const QString description = model.description(rowOf(model, "shared_buffers"));
+    EXPECT_TRUE(description.startsWith("Sets the buffers.") && description.contains("8kB"));
     EXPECT_FALSE(model.isSet(rowOf(model, "lock_timeout")));
 }
 

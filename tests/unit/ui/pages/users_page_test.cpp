@@ -107,7 +107,7 @@ TEST_F(UsersPages, AnOwnerIsRotatedLikeAUser)
 {
     showCluster(project());
     select(static_cast<int>(project().postgres.users.size()));
-    EXPECT_FALSE(buttonOf(page_, "Remove")->isEnabled());
+    EXPECT_FALSE(buttonOf(page_, "Remove access")->isEnabled());
     buttonOf(page_, "Rotate password…")->click();
     buttonOf(*page_.findChild<QMessageBox *>(), "Enable…")->click();
     EXPECT_EQ(enabledLogins(project().postgres.users.back()), (QStringList{"app", "app_alt"}));
@@ -182,6 +182,7 @@ TEST_F(UsersPages, FinishingShowsWhoStillUsesTheOldLogin)
 TEST_F(UsersPages, TheAnswersComeFromTheClusterOnceItIsRead)
 {
     auto *card = page_.findChild<ui::AccessCheck *>();
+    card->show(); // as its fold does
     card->findChild<QLineEdit *>()->setText("10.2.0.31");
     EXPECT_EQ(card->answers().at(0).verdict, PortAnswer::Verdict::Yes);
     Project deployed = project();

@@ -144,7 +144,6 @@ TEST_F(DeployPages, StoppingAsksFirstAndNamesWhatIsLeft)
     button("Stop")->click();
     ASSERT_NE(button("Keep running"), nullptr);
     EXPECT_TRUE(button("Keep running")->isDefault());
-    EXPECT_FALSE(button("Stop")->isEnabled());
     EXPECT_TRUE(says("steps remaining"));
     EXPECT_TRUE(says("restarts when you resume"));
     button("Keep running")->click();

@@ -8,7 +8,9 @@
 #include "tests/support/ui/scene.h"
 #include "ui/document/files/recent_projects.h"
 #include "ui/monitor/monitor_page.h"
+#include "ui/widgets/text.h"
 #include "ui/window/main_window.h"
+#include "ui/window/mode_bar.h"
 #include "ui/window/status_line.h"
 #include "ui/wizard/review/review_page.h"
 
@@ -38,13 +40,13 @@ protected:
         auto compared = std::make_shared<ui::ComparedPlan>();
         compared->project = window_.workspace().document.project();
         compared->workflow = std::make_shared<DeployWorkflow>(window_.workspace().vault.store());
-        Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
+        Q_EMIT window_.findChild<ui::ReviewPage *>()->verificationRequested(compared);
         EXPECT_NE(window_.workspace().deployment.compared(), nullptr);
     }
-    [[nodiscard]] std::string statusBar() const
+    [[nodiscard]] std::string modeBar() const
     {
         QString text;
-        for (const QLabel *label : window_.statusBar()->findChildren<QLabel *>())
+        for (const auto *label : window_.findChild<ui::ModeBar *>()->findChildren<ui::ElidedLabel *>())
             text += label->text();
         return text.toStdString();
     }
@@ -76,7 +78,7 @@ TEST_F(CurrentState, ARunningClusterStaysMonitoredInSetUp)
     window_.showMonitor();
     window_.goTo(ui::Step::Hosts);
     EXPECT_TRUE(window_.workspace().monitor.isWatching());
-    EXPECT_TRUE(waitUntil([&] { return statusBar().find("unreachable") != std::string::npos; })) << statusBar();
+    EXPECT_TRUE(waitUntil([&] { return modeBar().find("unreachable") != std::string::npos; })) << modeBar();
     deploy();
     EXPECT_TRUE(window_.workspace().monitor.isWatching());
 }

@@ -18,6 +18,7 @@
 #include "ui/window/changes_bar.h"
 #include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
+#include "ui/window/production_mark.h"
 #include "ui/wizard/review/review_page.h"
 #include "ui/wizard/setup_view.h"
 
@@ -46,9 +47,10 @@ public:
                                  const std::stop_token &) override
     {
         release.get_future().wait_for(std::chrono::minutes(1));
-        return {};
+        return outcome;
     }
 
+    Outcome outcome;
     std::promise<void> release;
 };
 
@@ -100,6 +102,49 @@ TEST_F(DailyWork, TheStatusBarLeadsToARunningOperation)
     EXPECT_TRUE(waitUntil([&] { return work->isHidden(); }));
 }
 
+TEST_F(DailyWork, ASuccessClosesThePanelAndAFailureStays)
+{
+    auto *panel = window_.findChild<ui::OperationsPanel *>();
+    const QSignalSpy succeeded(panel, &ui::OperationsPanel::succeeded);
+    const auto run = [&](const Outcome &outcome) {
+        const auto workflow = startRun();
+        Q_EMIT workspace().operations.showRequested(workspace().operations.runs().back().get());
+        workflow->outcome = outcome;
+        workflow->release.set_value();
+        EXPECT_TRUE(waitUntil([&] { return workspace().operations.titles().isEmpty(); }));
+        settle();
+        return panel->isVisible();
+    };
+    EXPECT_FALSE(run({}));
+    ASSERT_EQ(succeeded.count(), 1);
+    EXPECT_TRUE(succeeded[0][0].toString().contains("Upgrade prod"));
+    EXPECT_TRUE(run({Error{ErrorKind::RemoteExit, "failed", {}, {}}}));
+    panel->hideSuccess();
+    EXPECT_TRUE(panel->isVisible());
+    EXPECT_TRUE(run({.summary = "done", .details = {"something is left to do"}}));
+    panel->hideSuccess();
+    EXPECT_FALSE(panel->isVisible());
+    EXPECT_EQ(succeeded.count(), 1);
+}
+
+TEST_F(DailyWork, TheProductionMarkIsSetInTheWindow)
+{
+    action("Mark as production")->trigger();
+    EXPECT_TRUE(recent_.find(workspace().document.path())->isProduction);
+    EXPECT_TRUE(window_.findChild<ui::ProductionMark *>()->marks(window_));
+}
+
+TEST_F(DailyWork, TheMenusHaveAtMost55Entries)
+{
+    std::ptrdiff_t entries = 0;
+    for (const QAction *title : window_.menuBar()->actions())
+        entries += title->isVisible() ? std::ranges::count_if(
+                       title->menu()->actions(),
+                       [](const QAction *entry) { return entry->isVisible() && !entry->isSeparator(); })
+                                      : 0;
+    EXPECT_LE(entries, 55);
+}
+
 TEST_F(DailyWork, AWindowStaysOpenUntilItsRunHasStopped)
 {
     const auto run = startRun();
@@ -108,7 +153,7 @@ TEST_F(DailyWork, AWindowStaysOpenUntilItsRunHasStopped)
     ASSERT_NE(question, nullptr);
     EXPECT_EQ(question->buttonRole(question->defaultButton()), QMessageBox::RejectRole);
     for (QAbstractButton *button : question->buttons()) {
-        if (question->buttonRole(button) == QMessageBox::DestructiveRole)
+        if (question->buttonRole(button) == QMessageBox::AcceptRole)
             button->click();
     }
     settle();
@@ -143,8 +188,8 @@ TEST_F(DailyWork, AChangedParameterIsInTheBarUntilItIsUndone)
     ASSERT_TRUE(window_.findChild<ui::ApplyDialog *>()->isVisible());
     window_.findChild<ui::ApplyDialog *>()->reject();
     window_.showMonitor();
-    bar->findChild<QPushButton *>("review")->click();
-    EXPECT_TRUE(window_.findChild<ui::ReviewPage *>()->isVisible());
+    EXPECT_TRUE(bar->findChild<QPushButton *>("apply")->isVisible());
+    window_.goTo(ui::Step::Review);
     EXPECT_FALSE(bar->isVisible());
     window_.goTo(ui::Step::Hosts);
     EXPECT_TRUE(bar->isVisible());

@@ -24,22 +24,22 @@ TEST(Header, AndTheRailKeepInSetUpWhatMonitorFoundWrong)
     ui::MainWindow window(noAccess(), recent);
     window.begin(sampleProject());
     window.workspace().setServed(true);
-    const auto expectAfterSeeing = [&](const LiveSample &sample, const char *words) {
+    const auto expectAfterSeeing = [&](const LiveSample &sample, const char *words, bool isFault) {
         window.showMonitor();
         sample.showIn(window.workspace());
         window.goTo(ui::Step::Hosts);
         QString header;
         for (const auto *label : window.findChild<ui::ModeBar *>()->findChildren<ui::ElidedLabel *>())
             header += label->text() + '\n';
-        EXPECT_THAT(header.toStdString(), HasSubstr(words));
+        EXPECT_EQ(header.contains(words), isFault) << header.toStdString();
         const QModelIndex deploy =
             window.findChild<ui::StepRail *>()->model()->index(static_cast<int>(ui::Step::Deploy), 0);
         EXPECT_THAT(deploy.data(Qt::ToolTipRole).toString().toStdString(), HasSubstr(words));
     };
     LiveSample leaderless(sampleProject());
     leaderless.noLeader();
-    expectAfterSeeing(leaderless, "last seen: no leader");
-    expectAfterSeeing(LiveSample(sampleProject()), "deployed earlier");
+    expectAfterSeeing(leaderless, "last seen: no leader", true);
+    expectAfterSeeing(LiveSample(sampleProject()), "deployed earlier", false);
 }
 
 TEST(Header, CallsAClusterThatConnectFoundDeployedBeforeMonitorHasSeenIt)

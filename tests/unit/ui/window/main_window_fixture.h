@@ -21,7 +21,7 @@ protected:
 
     static QAction *action(const ui::MainWindow &window, const QString &text)
     {
-        for (const QMenu *menu : window.menuBar()->findChildren<QMenu *>()) {
+        for (const QMenu *menu : window.findChildren<QMenu *>()) {
             for (QAction *entry : menu->actions()) {
                 if (entry->text().remove('&').startsWith(text))
                     return entry;

@@ -33,6 +33,12 @@
 namespace howdah::test {
 namespace {
 
+QAbstractButton *discardButton(const QMessageBox &box)
+{
+    const QList<QAbstractButton *> buttons = box.buttons();
+    return *std::ranges::find(buttons, QMessageBox::DestructiveRole, [&](auto *one) { return box.buttonRole(one); });
+}
+
 using ui::MainWindow;
 using MainWindowTest = MainWindowFixture;
 
@@ -114,7 +120,7 @@ TEST_F(MainWindowTest, UnsavedChangesAreAskedAboutBeforeItCloses)
     window_.close();
     for (QMessageBox *box : window_.findChildren<QMessageBox *>()) {
         if (box->isVisible())
-            box->button(QMessageBox::Discard)->click();
+            discardButton(*box)->click();
     }
     EXPECT_TRUE(waitUntil([&] { return !window_.isVisible(); }));
 }
@@ -184,7 +190,7 @@ TEST_F(MainWindowTest, GivingUpChangesCountsForOneClosingOnly)
     window_.close();
     auto *question = window_.findChild<QMessageBox *>();
     ASSERT_NE(question, nullptr);
-    question->button(QMessageBox::Discard)->click();
+    discardButton(*question)->click();
     ASSERT_TRUE(waitUntil([&] { return !window_.isVisible(); }));
     window_.show();
     window_.close();
@@ -254,7 +260,7 @@ TEST_F(MainWindowTest, AFileOpenedReadOnlyIsNotDeployed)
     ASSERT_TRUE(window_.hasProject());
     auto compared = std::make_shared<ui::ComparedPlan>();
     compared->project = window_.workspace().document.project();
-    Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
+    Q_EMIT window_.findChild<ui::ReviewPage *>()->verificationRequested(compared);
     EXPECT_FALSE(window_.workspace().deployment.isRunning());
     EXPECT_EQ(window_.workspace().deployment.compared(), nullptr);
     const auto notices = window_.findChildren<ui::InlineQuestion *>();
@@ -269,7 +275,7 @@ TEST_F(MainWindowTest, AProjectIsAFileBeforeItIsDeployed)
     auto compared = std::make_shared<ui::ComparedPlan>();
     compared->project = window_.workspace().document.project();
     compared->workflow = std::make_shared<DeployWorkflow>(window_.workspace().vault.store());
-    Q_EMIT window_.findChild<ui::ReviewPage *>()->deployRequested(compared, {});
+    Q_EMIT window_.findChild<ui::ReviewPage *>()->verificationRequested(compared);
     auto *dialog = window_.findChild<QFileDialog *>();
     ASSERT_NE(dialog, nullptr);
     EXPECT_EQ(window_.workspace().deployment.compared(), nullptr);

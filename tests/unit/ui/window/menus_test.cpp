@@ -36,7 +36,10 @@ TEST_F(MenusTest, NoMenuHasMoreThanTwelveEntries)
     const QList<QMenu *> menus = window_.menuBar()->findChildren<QMenu *>();
     ASSERT_GE(menus.size(), 8);
     for (const QMenu *one : menus)
-        EXPECT_LE(std::ranges::count(one->actions(), false, &QAction::isSeparator), 12) << one->title().toStdString();
+        EXPECT_LE(std::ranges::count_if(
+                      one->actions(), [](const QAction *entry) { return entry->isVisible() && !entry->isSeparator(); }),
+                  12)
+            << one->title().toStdString();
 }
 
 TEST_F(MenusTest, TheLocatorFindsTasksByTheirUsualNames)
@@ -62,16 +65,17 @@ TEST_F(MenusTest, TheLocatorFindsTasksByTheirUsualNames)
     }
 }
 
-TEST_F(MenusTest, EveryModeIsInTheViewMenu)
+TEST_F(MenusTest, EveryModeHasAShortcut)
 {
     window_.begin(sampleProject());
     const auto *modes = window_.findChild<QTabBar *>();
     ASSERT_EQ(modes->count(), 5);
     for (int i : {4, 3, 2, 1, 0}) {
-        QAction *entry = action(modes->tabText(i));
-        ASSERT_NE(entry, nullptr) << modes->tabText(i).toStdString();
-        EXPECT_EQ(entry->shortcut(), QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i)));
-        entry->trigger();
+        const QList<QAction *> all = window_.actions();
+        const auto entry =
+            std::ranges::find(all, QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i)), &QAction::shortcut);
+        ASSERT_NE(entry, all.end()) << modes->tabText(i).toStdString();
+        (*entry)->trigger();
         EXPECT_EQ(modes->currentIndex(), i);
     }
 }
@@ -99,7 +103,7 @@ TEST_F(MenusTest, MonitorLinksToAlertingUntilItIsConfigured)
     window_.showMonitor();
     const auto *note = window_.findChild<ui::AlertingNote *>();
     ASSERT_TRUE(note->isVisible());
-    EXPECT_FALSE(action("Send a test alert…")->isEnabled());
+    EXPECT_FALSE(action("Send a test alert…")->isVisible());
     note->findChild<QAbstractButton *>()->click();
     EXPECT_TRUE(window_.findChild<ui::AlertingPage *>()->isVisible());
 

@@ -57,7 +57,7 @@ protected:
         const auto *users = window_.findChild<ui::UserTable *>();
         auto *table = users->findChild<QTreeWidget *>();
         table->setCurrentItem(table->topLevelItem(0));
-        press(*users, "Remove");
+        press(*users, "Remove access");
         EXPECT_TRUE(document().project().postgres.users.empty());
         return shown<ui::ApplyDialog>();
     }

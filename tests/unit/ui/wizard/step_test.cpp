@@ -296,7 +296,7 @@ TEST(SetupView, StepsAreGoneToInAnyOrder)
     EXPECT_EQ(view.step(), WizardStep::Network);
     QPushButton *back = nullptr;
     for (QPushButton *button : view.findChildren<QPushButton *>()) {
-        if (button->text().contains("Backups"))
+        if (button->text() == "Bac&k")
             back = button;
     }
     ASSERT_NE(back, nullptr);

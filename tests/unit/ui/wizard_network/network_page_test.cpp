@@ -212,7 +212,7 @@ TEST(NetworkPage, ALoneBalancerIsNotCalledTheOnlyWayIn)
     const NetworkPage page(*workspace);
     openAllFolds(page);
     EXPECT_TRUE(says(page, "single point of failure"));
-    EXPECT_TRUE(says(page, "only direct connections"));
+    EXPECT_TRUE(says(page, "Only direct connections"));
     EXPECT_FALSE(says(page, "only way in"));
 }
 

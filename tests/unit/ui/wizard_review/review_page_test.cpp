@@ -7,7 +7,6 @@
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/wizard_review/compared.h"
 #include "ui/widgets/data_role.h"
-#include "ui/widgets/forms/type_to_confirm.h"
 #include "ui/wizard/review/plan_model.h"
 #include "ui/wizard/review/plan_summary_view.h"
 
@@ -128,70 +127,22 @@ TEST_F(ReviewPages, ComparingReadsWhatAnotherProgramStored)
     EXPECT_FALSE(says("Compare again before you deploy."));
 }
 
-TEST_F(ReviewPages, DeployingAsksOnceInsideThePage)
+TEST_F(ReviewPages, DeployingAsksForAConfirmation)
 {
     workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
     ASSERT_TRUE(page.canDeploy()) << page.deployReason().toStdString();
-    const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
+    const QSignalSpy asked(&page, &ReviewPage::confirmationRequested);
+    const QSignalSpy started(&page, &ReviewPage::verificationRequested);
     button("Deploy…")->click();
-    EXPECT_EQ(deploy.count(), 0);
-    ASSERT_NE(button("Deploy now"), nullptr);
-    EXPECT_TRUE(button("Deploy now")->isDefault());
-    button("Deploy now")->click();
-    ASSERT_EQ(deploy.count(), 1);
-    EXPECT_EQ(deploy.first().first().value<std::shared_ptr<const ComparedPlan>>(), workspace->comparison.latest());
-}
-
-TEST_F(ReviewPages, CancellingAsksAgainNextTime)
-{
-    workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
-    const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
-    button("Deploy…")->click();
-    button("Cancel")->click();
-    EXPECT_EQ(button("Deploy now"), nullptr);
-    EXPECT_TRUE(button("Deploy…")->isEnabled());
-    EXPECT_EQ(deploy.count(), 0);
-}
-
-TEST_F(ReviewPages, ErasingIsNeverTheDefault)
-{
-    workspace->document.edit("Erase", {}, [](Project &project) {
-        project.disks.allowWipe = {{"pg2", "virtio-pg2-data"}};
-    });
-    for (const Finding &finding : workspace->document.openFindings())
-        workspace->document.acceptWarning(finding.rule, true);
-    ClusterFacts facts = bareFacts(workspace->document.project());
-    facts["pg2"].devices[1].signature = "ext4";
-    workspace->comparison.show(comparedWith(*workspace, facts));
-    ASSERT_TRUE(page.canDeploy()) << page.deployReason().toStdString();
-    EXPECT_TRUE(says("Deployment erases all data on device /dev/vdb"));
-    page.deploy();
-    QPushButton *erase = button("Deploy and erase 1 disk");
-    ASSERT_NE(erase, nullptr);
-    EXPECT_FALSE(erase->text().contains('&'));
-    EXPECT_FALSE(erase->isDefault());
-    EXPECT_TRUE(button("Cancel")->isDefault());
-    EXPECT_TRUE(button("Cancel")->hasFocus());
-    EXPECT_TRUE(says("This cannot be undone"));
-    EXPECT_TRUE(says("Listed in allow_wipe as virtio-pg2-data"));
-
-    const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
-    EXPECT_FALSE(erase->isEnabled()) << "nothing was typed";
-    auto *field = page.findChild<ui::TypeToConfirm *>()->findChild<QLineEdit *>();
-    field->setText("pg2");
-    EXPECT_FALSE(erase->isEnabled());
-    field->setText(workspace->document.project().cluster);
-    erase->click();
-    ASSERT_EQ(deploy.count(), 1);
-    const auto consent = deploy.first().at(1).value<Consent>();
-    EXPECT_TRUE(consent.covers(workspace->comparison.latest()->plan.losses()));
+    EXPECT_EQ(asked.count(), 1);
+    EXPECT_EQ(started.count(), 0);
 }
 
 TEST_F(ReviewPages, AnEmptyPlanIsProvedAgain)
 {
     workspace->comparison.show(comparedWith(*workspace, converged(workspace->document.project()).facts));
     EXPECT_TRUE(says("Nothing to do: 4 hosts match the project."));
-    const QSignalSpy deploy(&page, &ReviewPage::deployRequested);
+    const QSignalSpy deploy(&page, &ReviewPage::verificationRequested);
     ASSERT_NE(button("Repeat verification"), nullptr);
     button("Repeat verification")->click();
     EXPECT_EQ(deploy.count(), 1);
@@ -201,11 +152,9 @@ TEST_F(ReviewPages, AnotherDesignNeedsAnotherComparison)
 {
     workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
     ASSERT_TRUE(page.canDeploy());
-    page.deploy();
     workspace->document.edit("Port", {}, [](Project &project) { project.haproxy.primaryPort = 5010; });
     EXPECT_FALSE(page.canDeploy());
     EXPECT_TRUE(says("The project has changed since the last comparison."));
-    EXPECT_EQ(button("Deploy now"), nullptr);
     workspace->document.undoStack()->undo();
     EXPECT_TRUE(page.canDeploy());
 }
@@ -365,21 +314,10 @@ TEST_F(ReviewPages, OpensOnASummaryThatFitsALaptopScreen)
     EXPECT_TRUE(waitUntil([&] { return page.findChild<PlanSummaryView *>()->verticalScrollBar()->maximum() == 0; }));
 }
 
-TEST_F(ReviewPages, TheConfirmationNamesDisksRestartsAndDowntime)
-{
-    workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
-    page.deploy();
-    for (const char *text : {"Disks to format – pg1, pg2, pg3: /dev/vdb", "Restarts – ", "Downtime – None"})
-        EXPECT_TRUE(says(text)) << text;
-}
-
-TEST_F(ReviewPages, TheSummaryAndTheConfirmationStateReductions)
+TEST_F(ReviewPages, TheSummaryStatesReductions)
 {
     workspace->comparison.show(changedCluster(*workspace));
     EXPECT_TRUE(says("Backup retention is reduced from 10 to 7 days"));
-    page.deploy();
-    EXPECT_TRUE(says("Reduced retention – Backup retention is reduced"));
-    EXPECT_TRUE(says("Reduced access – Access is removed for clients from 10.99.0.0/16."));
 }
 
 TEST_F(ReviewPages, TheSummaryOfAChangeOmitsWhatTheLastDeploymentHadToo)

@@ -3,6 +3,7 @@
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/forms/field_labels.h"
+#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 
@@ -100,13 +101,12 @@ void DetailsCard::display(const Details &details)
         state_->setState(*details.state);
     title_->setText(breakable(details.title));
     title_->setAccessibleName(details.title);
-    scroll_->setWidget(content());
-    scroll_->widget()->setAutoFillBackground(false);
+    showContent();
     scroll_->verticalScrollBar()->setValue(position);
     update();
 }
 
-QWidget *DetailsCard::content() const
+void DetailsCard::showContent()
 {
     auto *page = new QWidget;
     auto *grid = new QGridLayout(page);
@@ -123,7 +123,24 @@ QWidget *DetailsCard::content() const
     };
     for (const ReachPort &port : details_.ports)
         add(port.state, portLine(port), port.state == State::Waiting);
+    const auto passed = static_cast<int>(std::ranges::count(details_.items, State::Ok, &HostItem::state));
+    Fold *fold = nullptr;
     for (const HostItem &item : details_.items) {
+        if (item.state == State::Ok && fold == nullptr) {
+            fold = new Fold(tr("%n check(s) passed", nullptr, passed));
+            fold->setChecked(showsPassed_);
+            connect(
+                fold, &Fold::toggled, this,
+                [this](bool isOpen) {
+                    showsPassed_ = isOpen;
+                    showContent();
+                    scroll_->widget()->findChild<Fold *>()->setFocus();
+                },
+                Qt::QueuedConnection);
+            grid->addWidget(fold, line++, 0, 1, 2, Qt::AlignLeft);
+        }
+        if (item.state == State::Ok && !showsPassed_)
+            continue;
         add(item.state, item.text, false);
         if (!item.evidence.isEmpty()) {
             QLabel *evidence = wrapped(item.evidence, false);
@@ -139,7 +156,8 @@ QWidget *DetailsCard::content() const
         grid->addWidget(wrapped(details_.note, true), line++, 0, 1, 2);
     }
     grid->setRowStretch(line, 1);
-    return page;
+    scroll_->setWidget(page);
+    page->setAutoFillBackground(false);
 }
 
 void DetailsCard::paintEvent(QPaintEvent *)

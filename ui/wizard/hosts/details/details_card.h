@@ -26,9 +26,10 @@ protected:
     void paintEvent(QPaintEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *content() const;
+    void showContent();
 
     Details details_;
+    bool showsPassed_ = false;
     QWidget *head_;
     StateIcon *state_;
     QLabel *title_;

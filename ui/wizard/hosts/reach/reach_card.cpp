@@ -2,7 +2,6 @@
 
 #include "core/base/moment.h"
 #include "ui/theme/tokens.h"
-#include "ui/widgets/state_icon.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/hosts/reach/reach_delegate.h"
 #include "ui/wizard/hosts/reach/reach_header.h"
@@ -12,7 +11,6 @@
 #include <QApplication>
 #include <QCheckBox>
 #include <QClipboard>
-#include <QHBoxLayout>
 #include <QKeyEvent>
 #include <QLabel>
 #include <QTableView>
@@ -53,7 +51,6 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
       down_(new ReachHeader(Qt::Vertical)),
       delegate_(new ReachDelegate(this)),
       card_(new Card(tr("Connectivity"))),
-      legend_(legend()),
       onlyProblems_(new QCheckBox(tr("Only problems")))
 {
     view_->setObjectName(QStringLiteral("reach"));
@@ -84,7 +81,6 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
     card_->setNote(tr("ports open / ports required"));
     card_->addToHead(onlyProblems_);
     card_->fill(view_);
-    card_->body()->addWidget(legend_);
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->addWidget(card_);
@@ -107,24 +103,6 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
     connect(&workspace.knowledge, &HostKnowledge::changed, this, &ReachCard::showWhen);
     arrange();
     showWhen();
-}
-
-QWidget *ReachCard::legend()
-{
-    auto *line = new QWidget;
-    auto *layout = new QHBoxLayout(line);
-    layout->setContentsMargins(12, 4, 12, 6);
-    layout->setSpacing(4);
-    const auto add = [&](State state, const QString &text) {
-        layout->addWidget(new StateIcon(state, 13));
-        layout->addWidget(mutedLabel(text));
-        layout->addSpacing(10);
-    };
-    add(State::Ok, tr("all required ports are open"));
-    add(State::Problem, tr("a required port is blocked"));
-    layout->addWidget(mutedLabel(tr("striped: not tested yet")));
-    layout->addStretch(1);
-    return line;
 }
 
 void ReachCard::showWhen()
@@ -151,7 +129,6 @@ void ReachCard::arrange()
     view_->viewport()->update();
     onlyProblems_->setVisible(model_->isCompact());
     card_->setNote(model_->isCompact() && width() < 700 ? QString() : tr("ports open / ports required"));
-    legend_->setVisible(height() >= 240 && legend_->minimumSizeHint().width() <= width());
     filter();
     placeCorner();
 }

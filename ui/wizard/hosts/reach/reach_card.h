@@ -16,7 +16,7 @@ class ReachHeader;
 class ReachModel;
 class Workspace;
 
-/// "Who reaches whom" with its table, its legend, and for many hosts the filter of problems.
+/// "Who reaches whom" with its table, and for many hosts the filter of problems.
 class ReachCard final : public QFrame {
     Q_OBJECT
 
@@ -34,7 +34,6 @@ protected:
     bool eventFilter(QObject *watched, QEvent *event) override;
 
 private:
-    [[nodiscard]] QWidget *legend();
     void arrange();
     void filter();
     void placeCorner();
@@ -48,7 +47,6 @@ private:
     QLabel *corner_ = nullptr;
     ReachDelegate *delegate_;
     Card *card_;
-    QWidget *legend_;
     QCheckBox *onlyProblems_;
 };
 

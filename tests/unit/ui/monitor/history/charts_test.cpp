@@ -8,6 +8,7 @@
 #include "ui/monitor/monitor_actions.h"
 
 #include <QListWidget>
+#include <QRegularExpression>
 
 #include <atomic>
 
@@ -43,7 +44,9 @@ TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
     page_.actions().charts->trigger();
     auto *charts = page_.findChild<ui::ChartsTab *>();
     ASSERT_TRUE(waitUntil([&] { return !charts->isReading(); }));
-    const ui::TimeChart *disk = charts->findChildren<ui::TimeChart *>().at(static_cast<int>(Figure::Disk));
+    const QList<ui::TimeChart *> all = charts->findChildren<ui::TimeChart *>();
+    EXPECT_TRUE(all.front()->textAt(now.toSecsSinceEpoch() - 600).contains(QRegularExpression("pg1: \\d+ %"))) << "CPU";
+    const ui::TimeChart *disk = *std::ranges::find(all, Figure::Disk, &ui::TimeChart::figure);
     const auto ago = [&](qint64 seconds) { return disk->textAt(now.toSecsSinceEpoch() - seconds); };
     EXPECT_TRUE(ago(600).contains("pg1: 43 %\npg2: 45 %")) << ago(600).toStdString();
     EXPECT_TRUE(ago(600).contains("▾ pg1"));

@@ -56,6 +56,19 @@ TEST_F(Logs, OfAllHostsAreOneAndAnotherChoiceBeginsAnew)
     EXPECT_TRUE(shows("bd"));
 }
 
+TEST_F(Logs, AnErrorKeepsItsDetailAndStatement)
+{
+    pg1_->expect({.contains = "--reverse",
+                  .out = logged(40, "LOG:  d") + logged(30, "STATEMENT:  c") + logged(20, "DETAIL:  b")
+                         + logged(10, "ERROR:  a")});
+    open("pg1");
+    tab_->read();
+    ASSERT_TRUE(shows("ERROR:  aDETAIL:  bSTATEMENT:  cLOG:  d"));
+    const ui::LogBuffer &lines = tab_->findChild<ui::LogView *>()->buffer();
+    EXPECT_EQ(lines.level(lines.endLine() - 2), ui::LineLevel::Error);
+    EXPECT_EQ(lines.level(lines.endLine() - 1), ui::LineLevel::Normal);
+}
+
 TEST_F(Logs, NameTheHostThatIsMissing)
 {
     pg1_->expect({.contains = "--reverse", .out = logged(10, "a")});

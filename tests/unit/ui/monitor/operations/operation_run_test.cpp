@@ -44,7 +44,7 @@ TEST_F(Operations, ADoneReloadSaysSoAndIsRecordedOnce)
     cluster_.host("pg2").expect({.contains = "8008", .out = "HTTP/1.0 202 Accepted\r\n\r\nreload scheduled"});
     const ui::RunEnd end = run(Reload{"pg2"});
     EXPECT_TRUE(end.hasSucceeded());
-    EXPECT_EQ(end.details, QStringList{"reload scheduled"});
+    EXPECT_TRUE(end.details.isEmpty());
     QThreadPool::globalInstance()->waitForDone();
     EXPECT_EQ(operationsIn(workspace_->monitor.log().entries()), 1);
     EXPECT_EQ(operationsIn(history.read(QDateTime::currentDateTimeUtc().addDays(-1))), 1);

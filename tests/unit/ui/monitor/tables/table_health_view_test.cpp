@@ -3,9 +3,11 @@
 #include "core/cluster/tables/table_listing.h"
 #include "tests/support/ui/scene_checks.h"
 #include "tests/unit/ui/monitor/tables/table_sample.h"
+#include "ui/monitor/tables/vacuum_dialog.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
 #include "ui/widgets/state_icon.h"
+#include "ui/widgets/summary_head.h"
 
 #include <gtest/gtest.h>
 
@@ -47,6 +49,22 @@ TEST(TableHealthView, ReadsWhenFirstShownAndForAnotherDatabase)
     ASSERT_TRUE(waitUntil([&] { return view.findChild<ui::TroubleLine *>()->text().contains("out of memory"); }));
     EXPECT_TRUE(cluster.host("pg1").ran().back().argv().contains("shop"));
     EXPECT_EQ(view.findChild<QComboBox *>()->currentText(), "shop");
+}
+
+TEST(TableHealthView, VacuumsTheSelectedTableOnTheLeader)
+{
+    const ScriptedCluster cluster;
+    ui::TableHealthView view(*cluster.workspace);
+    expectReading(cluster, true);
+    view.show();
+    ASSERT_TRUE(waitUntil([&] { return rowsOf(view) == 2; }));
+    view.findChild<QTreeWidget *>()->topLevelItem(1)->setSelected(true);
+    view.findChild<ui::SummaryHead *>()->findChildren<QPushButton *>().back()->click();
+    cluster.host("pg1").expect({.matches = queries(R"('public."<b>jobs</b>"']::regclass[])")});
+    view.findChild<ui::VacuumDialog *>()->actionButton()->click();
+    const ui::Run &run = *cluster.workspace->operations.runs().back();
+    ASSERT_TRUE(waitUntil([&] { return run.end().has_value(); }));
+    EXPECT_TRUE(run.end().value_or(ui::RunEnd()).hasSucceeded());
 }
 
 TEST(TableHealthView, NothingIsClipped)

@@ -112,8 +112,8 @@ TEST(Age, OldDiskFiguresAreReportedEvenIfPatroniAnswers)
     const QDateTime now = QDateTime::currentDateTimeUtc();
     ui::MonitoredHost host{HostFacts(), now, now, {}};
     EXPECT_EQ(ui::ageOf(host, now.toMSecsSinceEpoch()).warning(), "");
-    host.told = now.addSecs(-25);
-    EXPECT_TRUE(ui::ageOf(host, now.toMSecsSinceEpoch()).warning().contains("25 s"));
+    host.told = now.addSecs(-45);
+    EXPECT_TRUE(ui::ageOf(host, now.toMSecsSinceEpoch()).warning().contains("45 s"));
 }
 
 TEST_F(Overview, NoRouteLabelIsBelowALoadBalancer)

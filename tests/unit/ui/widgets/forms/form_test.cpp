@@ -1,4 +1,3 @@
-#include "ui/theme/tokens.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/forms/form.h"
 
@@ -22,7 +21,7 @@ const QLabel *labelSaying(const QWidget &form, const QString &text)
     return nullptr;
 }
 
-TEST(Form, ARequiredEmptyFieldIsAWarningUntilItWasVisited)
+TEST(Form, AnEmptyFieldHasNoMessageUntilItWasVisited)
 {
     ui::Form form;
     auto *name = new QLineEdit;
@@ -31,11 +30,10 @@ TEST(Form, ARequiredEmptyFieldIsAWarningUntilItWasVisited)
     EXPECT_TRUE(form.setMessages({{"cluster", {true, "no name", {}}}}).empty());
     const QLabel *message = labelSaying(form, "no name");
     ASSERT_NE(message, nullptr);
-    const ui::Tokens &tokens = ui::tokensOf(form.palette());
-    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.warn.text);
+    EXPECT_FALSE(message->isVisible());
     QFocusEvent left(QEvent::FocusOut);
     QCoreApplication::sendEvent(name, &left);
-    EXPECT_EQ(message->palette().color(QPalette::WindowText), tokens.problem.text);
+    EXPECT_TRUE(message->isVisible());
 }
 
 TEST(Form, AMessageThatWrapsIsCutAtNoWidth)
