@@ -605,25 +605,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>gestern %1</translation>
     </message>
     <message>
-        <source>%1 s earlier</source>
-        <translation>%1 s früher</translation>
-    </message>
-    <message>
-        <source>%1 min earlier</source>
-        <translation>%1 min früher</translation>
-    </message>
-    <message>
-        <source>%1 h earlier</source>
-        <translation>%1 h früher</translation>
-    </message>
-    <message numerus="yes">
-        <source>%n day(s) earlier</source>
-        <translation>
-            <numerusform>%n Tag früher</numerusform>
-            <numerusform>%n Tage früher</numerusform>
-        </translation>
-    </message>
-    <message>
         <source>seen %1</source>
         <translation>%1 gesehen</translation>
     </message>
@@ -27420,8 +27401,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Patroni-Konfiguration</translation>
     </message>
     <message>
-        <source>Changes Patroni’s dynamic configuration in etcd directly, without a deployment.</source>
-        <translation>Ändert die dynamische Konfiguration von Patroni direkt in etcd, ohne Bereitstellung.</translation>
+        <source>For emergencies: changes Patroni’s configuration in etcd, without a deployment.</source>
+        <translation>Für Notfälle: ändert Patronis Konfiguration in etcd, ohne Bereitstellung.</translation>
     </message>
 </context>
 <context>
@@ -35367,6 +35348,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>%1 on %2 (%3), which has the least to spare: %4 free</source>
         <translation>%1 auf %2 (%3), wo es am knappsten ist: %4 frei</translation>
+    </message>
+    <message>
+        <source>Enter the destination.</source>
+        <translation>Geben Sie das Ziel ein.</translation>
     </message>
 </context>
 <context>

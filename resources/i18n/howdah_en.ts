@@ -74,16 +74,6 @@
     </message>
 </context>
 <context>
-    <name>SeenText</name>
-    <message numerus="yes">
-        <source>%n day(s) earlier</source>
-        <translation>
-            <numerusform>%n day earlier</numerusform>
-            <numerusform>%n days earlier</numerusform>
-        </translation>
-    </message>
-</context>
-<context>
     <name>Step</name>
     <message numerus="yes">
         <source>%n warning(s)</source>

@@ -50,11 +50,6 @@ void PathField::setPaths(const QStringList &paths)
     field_->setText(paths.join(QStringLiteral("; ")));
 }
 
-void PathField::setPath(const QString &path)
-{
-    field_->setText(path);
-}
-
 void PathField::setPlaceholder(const QString &text)
 {
     field_->setPlaceholderText(text);

@@ -14,7 +14,6 @@ public:
     PathField(const QString &name, const QString &filter, QWidget *parent = nullptr);
 
     [[nodiscard]] QString path() const;
-    void setPath(const QString &path);
     void setPlaceholder(const QString &text); ///< what holds while it is empty
     void setSeveral() { isSeveral_ = true; }
     [[nodiscard]] QStringList paths() const;

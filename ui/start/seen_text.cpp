@@ -31,18 +31,6 @@ QString seenAgoText(const QDateTime &time, const QDateTime &now)
     return time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"));
 }
 
-QString earlierText(const QDateTime &time, const QDateTime &than)
-{
-    const qint64 seconds = std::max<qint64>(0, time.secsTo(than));
-    if (seconds < 60)
-        return Words::tr("%1 s earlier").arg(seconds);
-    if (seconds < 3600)
-        return Words::tr("%1 min earlier").arg(seconds / 60);
-    if (seconds < qint64{48} * 3600)
-        return Words::tr("%1 h earlier").arg(seconds / 3600);
-    return Words::tr("%n day(s) earlier", nullptr, static_cast<int>(seconds / 86400));
-}
-
 QString whenText(const RecentProject &entry, const QDateTime &now)
 {
     if (!entry.when.isValid())

@@ -68,7 +68,6 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
       model_(new ProjectModel(recent, this)),
       filter_(new ProjectFilter(this)),
       actions_(new StartActions),
-      notices_(new QVBoxLayout),
       field_(new QLineEdit),
       check_(new QPushButton),
       fresh_(new FreshSwitch),
@@ -91,7 +90,6 @@ StartPage::StartPage(RecentProjects &recent, QWidget *parent)
     auto *right = new QVBoxLayout;
     right->setContentsMargins(20, 20, 20, 12);
     right->setSpacing(10);
-    right->addLayout(notices_);
     right->addWidget(makeList(), 1);
     auto *row = new QHBoxLayout(this);
     row->setContentsMargins(0, 0, 0, 0);
@@ -250,11 +248,6 @@ void StartPage::connectList()
         choose(chosenPath_);
         follow();
     });
-}
-
-void StartPage::addNotice(QWidget *card)
-{
-    notices_->addWidget(card);
 }
 
 void StartPage::setLabVisible(bool visible)

@@ -26,8 +26,6 @@ public:
 
     /// "Check all now" is at this project, or done with it; what was found comes through RecentProjects.
     void setChecking(const QString &path, bool checking) { model_->setChecking(path, checking); }
-    /// A card above the list: a copy that a crash has left.
-    void addNotice(QWidget *card);
     void setLabVisible(bool visible);
     /// Only the table, for a window that has a project: its File menu creates others.
     void setTableOnly(bool isTableOnly);
@@ -76,7 +74,6 @@ private:
     ProjectModel *model_;
     ProjectFilter *filter_;
     StartActions *actions_;
-    QVBoxLayout *notices_;
     QLineEdit *field_;
     QPushButton *check_;
     FreshSwitch *fresh_;

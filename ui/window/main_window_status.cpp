@@ -54,6 +54,7 @@ void MainWindow::connectWork()
             monitor_->start();
             workspace_->monitor.lookAgain();
         }
+        status_->say(status.state, text);
         updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });

@@ -82,6 +82,11 @@ int tellFound(const Session &session, const Survey &found, std::optional<std::ve
     return !answered ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
 }
 
+bool suspectsNetwork(const std::optional<std::vector<Alert>> &alerts)
+{
+    return alerts && std::ranges::any_of(*alerts, mayBeNetwork);
+}
+
 } // namespace
 
 int runStatus(const CommonOptions &common, const StatusOptions &options)
@@ -98,7 +103,7 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
     while (true) {
         const bool checks = nextCheck.hasExpired();
         Result<Survey> found = checks ? session->checkHealth(known)
-                                      : session->look(known, alerts && std::ranges::any_of(*alerts, mayBeNetwork));
+                                      : session->look(known, suspectsNetwork(alerts));
         if (!found)
             return options.watch ? Success : report(found.error());
         if (checks) {

@@ -70,8 +70,9 @@ Error TestDelivery::failure(QString report) const
         return error(WorkflowText::tr("the SMTP server rejected the login"),
                      WorkflowText::tr("Check monitoring.email.user and the secret %1.").arg(secretName));
     if (isEmail && has("advertise the STARTTLS"))
-        return error(WorkflowText::tr("the SMTP server does not offer STARTTLS"),
-                     WorkflowText::tr("Use port 587 or 465. For a relay without TLS and login, turn off monitoring.email.tls."));
+        return error(
+            WorkflowText::tr("the SMTP server does not offer STARTTLS"),
+            WorkflowText::tr("Use port 587 or 465. For a relay without TLS and login, turn off monitoring.email.tls."));
     if (isEmail && has("(^|: )[45]\\d\\d[ -]"))
         return error(
             WorkflowText::tr("the SMTP server rejected the message"),

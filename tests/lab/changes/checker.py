@@ -57,7 +57,12 @@ def is_edit(step):
 
 def edited(history, pattern):
     """What the pattern matches in the accepted edits."""
-    return [found for step in history["step"] if is_edit(step) and step["exit"] == 0 for found in re.findall(pattern, step["step"])]
+    return [
+        found
+        for step in history["step"]
+        if is_edit(step) and step["exit"] == 0
+        for found in re.findall(pattern, step["step"])
+    ]
 
 
 def is_taken_back(step):

@@ -73,6 +73,11 @@ fault_etcd-stops() {
 fault_haproxy-hangs() { suspend_unit "$1" haproxy; }
 fault_pooler-hangs() { suspend_unit "$1" "pgbouncer_$cluster@*"; }
 
+# The advice may have resumed the cluster already.
+resume_by_hand() {
+    local said
+    said=$(patronictl_on pg1 resume --wait 2>&1) || [[ $said == *'not paused'* ]]
+}
 do_pc-pause() { is_paused=yes && patronictl_on "$primary" pause --wait; }
 do_pc-switchover() { patronictl_on "$primary" switchover --candidate "$standby" --force; }
 do_pc-restart() { patronictl_on "$primary" restart "$cluster" "$primary" --force; }

@@ -4,7 +4,7 @@ import time
 
 import pyatspi
 
-from person import BUTTON, Lost, looks, plain, showing
+from person import BUTTON, Lost, plain
 
 CELL = (pyatspi.ROLE_TABLE_CELL,)
 

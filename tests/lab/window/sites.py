@@ -11,7 +11,7 @@ import subprocess
 import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
-from person import BUTTON, CHECK, Lost, Person, fail, looks  # noqa: E402
+from person import BUTTON, Lost, Person, fail, looks  # noqa: E402
 from program import Program  # noqa: E402
 
 
@@ -90,8 +90,7 @@ def rebuild(person, picture, cluster, peer, reopen):
     picture("review")
     person.press("Deploy…")
     person.press("Deploy now")
-    person.act(person.find(CHECK, "checks passed", exact=False, patience=300))
-    person.await_text("A new replication connection reached", 10)
+    person.await_success(300)
     person.await_text("lag 0", 120)
 
 

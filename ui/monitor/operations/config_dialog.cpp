@@ -86,7 +86,7 @@ ConfigDialog::ConfigDialog(Workspace &workspace, QWidget *parent)
                       {tr("Patroni configuration"),
                        QStringLiteral("maintenance.md"),
                        {},
-                       tr("Changes Patroni’s dynamic configuration in etcd directly, without a deployment.")},
+                       tr("For emergencies: changes Patroni’s configuration in etcd, without a deployment.")},
                       parent),
       before_(dynamicConfigOf(workspace.monitor).value_or(QJsonObject())),
       editor_(new QPlainTextEdit),

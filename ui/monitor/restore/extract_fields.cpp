@@ -73,6 +73,11 @@ void ExtractFields::setShown(bool shown)
     form_.setRowVisible(destinationRow_, shown);
 }
 
+bool ExtractFields::hasDestination() const
+{
+    return !destination_->text().trimmed().isEmpty();
+}
+
 bool ExtractFields::isDump() const
 {
     return kind_->currentIndex() == 1;

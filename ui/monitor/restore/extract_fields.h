@@ -22,6 +22,7 @@ public:
     ExtractFields(const Project &project, QFormLayout &form, QWidget *parent);
 
     void setShown(bool shown);
+    [[nodiscard]] bool hasDestination() const;
     [[nodiscard]] Result<ExtractOrder> order() const;
 
 Q_SIGNALS:

@@ -240,6 +240,10 @@ void RestoreDialog::showRepository()
 
 void RestoreDialog::describe(OperationPreview &preview)
 {
+    if (choice() == Choice::Extract && !extract_->hasDestination()) {
+        preview.refusal.reset();
+        preview.obstacle = tr("Enter the destination.");
+    }
     form_->setRowVisible(inPlace_,
                          choice() == Choice::Cluster && (picture_.cost.offersInPlace || inPlace_->isChecked()));
     QString target = withCapital(howdah::describe(picture_.restore.target));

@@ -16,7 +16,6 @@ public:
     FileField(const QString &title, const QString &filter, QWidget *parent = nullptr);
 
     [[nodiscard]] QLineEdit *edit() const { return edit_; }
-    [[nodiscard]] QPushButton *browse() const { return browse_; }
     /// The file is to be created. The caller refuses an existing one, so the chooser does not offer to replace it.
     void chooseNewFile() { isNew_ = true; }
     void chooseDirectory() { isDirectory_ = true; }

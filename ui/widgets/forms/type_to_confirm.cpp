@@ -54,17 +54,6 @@ void TypeToConfirm::setExpected(const QString &expected)
     update();
 }
 
-void TypeToConfirm::setButton(const QString &text)
-{
-    button_->setText(text);
-}
-
-void TypeToConfirm::setObstacle(const QString &reason)
-{
-    obstacle_ = reason;
-    update();
-}
-
 bool TypeToConfirm::eventFilter(QObject *watched, QEvent *event)
 {
     // In a dialog Enter would press the default button, which is Cancel where something can be lost.
@@ -83,17 +72,12 @@ bool TypeToConfirm::matches() const
     return !expected_.isEmpty() && field_->text() == expected_;
 }
 
-QString TypeToConfirm::typed() const
-{
-    return field_->text();
-}
-
 void TypeToConfirm::update()
 {
     const QString typed = field_->text();
-    button_->setEnabled(matches() && obstacle_.isEmpty());
+    button_->setEnabled(matches());
     if (matches())
-        left_->setText(obstacle_);
+        left_->clear();
     else if (expected_.startsWith(typed))
         left_->setText(tr("%n character(s) remaining", nullptr, static_cast<int>(expected_.size() - typed.size())));
     else

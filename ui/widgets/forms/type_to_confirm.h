@@ -17,12 +17,8 @@ public:
     TypeToConfirm(const QString &prompt, const QString &button, QWidget *parent = nullptr);
 
     void setPrompt(const QString &prompt);
-    void setExpected(const QString &expected); ///< clears what was typed
-    void setButton(const QString &text);
-    /// With a reason ("Choose a member first.") the button stays off whatever is typed; "" = nothing is in the way.
-    void setObstacle(const QString &reason);
+    void setExpected(const QString &expected);
     [[nodiscard]] bool matches() const;
-    [[nodiscard]] QString typed() const;
 
 Q_SIGNALS:
     void confirmed();
@@ -34,7 +30,6 @@ private:
     void update();
 
     QString expected_;
-    QString obstacle_;
     QLabel *prompt_;
     QLineEdit *field_;
     QPushButton *button_;

@@ -26,7 +26,6 @@ public:
 
     /// Shows only lines of at least this level, and failed steps.
     void setMinimumLevel(LineLevel level);
-    [[nodiscard]] LineLevel minimumLevel() const { return minimum_; }
     /// Names of LogLine::source, shown in a column of their own. Empty = one source, no column.
     void setSources(const QStringList &names);
 

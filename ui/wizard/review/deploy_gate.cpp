@@ -89,8 +89,9 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
                      .arg(loss.what),
                  restoresFromBackup(step)
                      ? Words::tr("Repair the backup repository and deploy again, or accept the data loss.")
-                 : erasesDisks(step) ? Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone.")
-                                     : loss.facts.join(u' '),
+                 : step.id.endsWith(u"/disks")
+                     ? Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone.")
+                     : loss.facts.join(u' '),
                  {},
                  false});
     }

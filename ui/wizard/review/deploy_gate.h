@@ -30,9 +30,4 @@ struct DeployGate {
 
 [[nodiscard]] DeployGate deployGate(const Workspace &workspace, const QDateTime &now);
 
-[[nodiscard]] inline bool erasesDisks(const howdah::Step &step)
-{
-    return step.id.endsWith(u"/disks");
-}
-
 } // namespace howdah::ui
