@@ -36,9 +36,7 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
         all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
-        const QDateTime next = nextBackup(project, facts.value(status.leader));
-        all.insert(QStringLiteral("next_backup"),
-                   next.isValid() ? QJsonValue(next.toString(Qt::ISODate)) : QJsonValue());
+        all.insert(QStringLiteral("next_backup"), nextBackupJson(project, facts.value(status.leader)));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {
@@ -102,8 +100,7 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
     QDeadlineTimer nextCheck;
     while (true) {
         const bool checks = nextCheck.hasExpired();
-        Result<Survey> found = checks ? session->checkHealth(known)
-                                      : session->look(known, suspectsNetwork(alerts));
+        Result<Survey> found = checks ? session->checkHealth(known) : session->look(known, suspectsNetwork(alerts));
         if (!found)
             return options.watch ? Success : report(found.error());
         if (checks) {

@@ -18,4 +18,10 @@ QDateTime nextBackup(const Project &project, const HostFacts &leader)
     return next && *next > leader.clock / 1000 ? QDateTime::fromSecsSinceEpoch(*next, Qt::UTC) : QDateTime();
 }
 
+QJsonValue nextBackupJson(const Project &project, const HostFacts &leader)
+{
+    const QDateTime next = nextBackup(project, leader);
+    return next.isValid() ? QJsonValue(next.toString(Qt::ISODate)) : QJsonValue();
+}
+
 } // namespace howdah

@@ -1,5 +1,7 @@
 #include "core/cluster/status/next_backup.h"
 
+#include "tests/support/promised_fields.h"
+
 #include "core/facts/host/unit_parser.h"
 #include "core/project/layout/restore_test_names.h"
 
@@ -21,8 +23,10 @@ TEST(NextBackup, IsTheEarliestOfTheActiveBackupTimers)
                                + timer("pgbackrest_prod_incr.timer", "inactive", "")
                                + timer(RestoreTestNames(project).timer(), "active", "Wed 2030-05-01 01:00:00 UTC"));
     EXPECT_EQ(nextBackup(project, leader).toString(Qt::ISODate), "2030-05-02T01:00:00Z");
+    const QJsonObject scheduled{{"next_backup", nextBackupJson(project, leader)}};
     leader.units["pgbackrest_prod_diff.timer"].nextElapse = 0; // its backup is running
     EXPECT_FALSE(nextBackup(project, leader).isValid());
+    expectPromised("next-backup.txt", {scheduled, QJsonObject{{"next_backup", nextBackupJson(project, leader)}}});
 }
 
 } // namespace

@@ -2,6 +2,7 @@
 
 #include "tests/support/source_path.h"
 #include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include "core/project/required_secrets.h"
@@ -97,6 +98,19 @@ TEST(RunningCluster, TagsOnlyAReplicaNofailover)
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
     EXPECT_EQ(plan.blocked[0].code, "unsupported-change");
+}
+
+TEST(RunningCluster, WarnsThatADatabaseKeepsItsOwner)
+{
+    Project project = plainProject();
+    project.postgres.databases = {Database{.name = "shop", .owner = "seller"}};
+    Simulation simulation = converged(project);
+    recordAs(simulation, "anna");
+    const auto namesBothOwners = testing::Contains(testing::Truly(
+        [](const Note &note) { return note.what.contains("seller") && note.what.contains("postgres"); }));
+    EXPECT_THAT(notesOf(simulation.plan()), testing::Not(namesBothOwners));
+    simulation.project.postgres.databases[0].owner = "postgres";
+    EXPECT_THAT(notesOf(simulation.plan()), namesBothOwners);
 }
 
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)

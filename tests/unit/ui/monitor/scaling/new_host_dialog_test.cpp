@@ -149,6 +149,16 @@ TEST_F(NewHostDialogs, AReplicaIsCheckedAddedAsOneEditAndReviewed)
     EXPECT_EQ(project(), plainProject());
 }
 
+TEST_F(NewHostDialogs, OnlyTheDialogShowsItsQuestion)
+{
+    const ui::QuestionStack behind(interaction_);
+    showMonitor(LiveSample(plainProject()));
+    ASSERT_NO_FATAL_FAILURE(open(page_->actions().addReplica));
+    check("10.1.0.14");
+    ASSERT_TRUE(awaitQuestion());
+    EXPECT_FALSE(behind.isAsking());
+}
+
 TEST_F(NewHostDialogs, CancelDuringAQuestionChangesNothing)
 {
     showMonitor(LiveSample(plainProject()));
