@@ -268,10 +268,10 @@ void OperationCommands::addRecords()
                                             "Show only the deployments; works while the cluster is down")
                                  ->excludes(losses);
     CLI::Option *incidents =
-        history->add_flag("--incidents", "Show only the failovers, outages and restarts of the last 30 days")
+        history->add_flag("--incidents")->description("Show only the failovers, outages and restarts of the last 30 days")
             ->excludes(losses, revisions);
     CLI::Option *acknowledge =
-        history->add_flag("--acknowledge", "Stop showing the lost transactions in status and Monitor")
+        history->add_flag("--acknowledge")->description("Stop showing the lost transactions in status and Monitor")
             ->excludes(losses, revisions, incidents);
     history->footer("With -o json, prints the timelines, or what the option selects.");
     history->callback([this, incidents, acknowledge] {

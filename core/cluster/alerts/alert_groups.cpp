@@ -117,7 +117,7 @@ int rankOf(const Alert &alert)
     return isSplitBrain(alert) ? -1 : static_cast<int>(layerOf(alert));
 }
 
-QString logsCommand(const Alert &alert)
+Advice logsCommand(const Alert &alert)
 {
     static const QMap<FailedPart, QString> services{{FailedPart::Etcd, QStringLiteral("etcd")},
                                                     {FailedPart::Haproxy, QStringLiteral("haproxy")},
@@ -161,7 +161,7 @@ std::vector<AlertGroup> groupsOf(const std::vector<Alert> &alerts, const Cluster
     return groups;
 }
 
-QString commandFor(const Alert &alert)
+Advice commandFor(const Alert &alert)
 {
     if (alert.isWaiting || alert.isDeferred)
         return {};

@@ -19,7 +19,7 @@ struct AlertGroup {
 [[nodiscard]] std::vector<AlertGroup> groupsOf(const std::vector<Alert> &alerts, const ClusterStatus &status);
 
 /// The command for the alert's one action; empty if Howdah has none.
-[[nodiscard]] QString commandFor(const Alert &alert);
+[[nodiscard]] Advice commandFor(const Alert &alert);
 
 [[nodiscard]] QJsonArray toJson(const std::vector<AlertGroup> &groups, const std::vector<Alert> &alerts);
 

@@ -65,7 +65,7 @@ std::vector<EventEntry> eventEntries(const std::vector<Incident> &incidents, con
     }
     for (const ClusterEvent &event : events) {
         if (event.lane == EventLane::Backups || (event.lane == EventLane::Members && !event.isObserved))
-            entries.push_back({event.lane == EventLane::Backups ? Category::Backup : Category::Operation, event});
+            entries.push_back({event.lane == EventLane::Backups ? Category::Backup : Category::Run, event});
     }
     for (const ClusterEvent &event : events) {
         if (event.isObserved)

@@ -6,7 +6,7 @@ namespace howdah {
 
 /// One row of the list of events.
 struct EventEntry {
-    enum class Category { Incident, Operation, Problem, Backup };
+    enum class Category { Incident, Run, Problem, Backup };
     Category category = Category::Incident;
     ClusterEvent event;
     std::optional<Incident> incident{};

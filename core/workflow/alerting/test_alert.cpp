@@ -29,7 +29,7 @@ Result<> requireTestableReceivers(const Project &project, const PlanInputs &inpu
     for (const Finding &finding : validate(project)) {
         if (finding.severity == Severity::Problem && finding.field.startsWith(u"monitoring.email.")
             && !project.monitoring.email.to.isEmpty())
-            return fail(ErrorKind::Usage, finding.text, finding.hint);
+            return fail(Error{ErrorKind::Usage, finding.text, finding.hint, {}});
     }
     const std::vector<Error> errors = receiverErrors(project, inputs);
     return errors.empty() ? Result<>() : fail(errors.front());
