@@ -27,9 +27,12 @@ QByteArray requestText(const RestAddress &address, const RestRequest &request)
 RestAddress restAddressOf(const Project &project, const QString &member, const Secret &password)
 {
     const Host *host = project.findHost(member);
-    return {host == nullptr ? member : host->memberAddress(), project.patroni.restPort,
-            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(), password,
-            project.patroni.foreign.restUser};
+    return {host == nullptr ? member : host->memberAddress(),
+            project.patroni.restPort,
+            project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
+            password,
+            project.patroni.foreign.restUser,
+            project.isForeign()};
 }
 
 Command restCommand(const RestAddress &address, const RestRequest &request)
@@ -37,9 +40,9 @@ Command restCommand(const RestAddress &address, const RestRequest &request)
     const QString body =
         request.body ? QLatin1Char(' ') + QString::fromUtf8(QJsonDocument(*request.body).toJson(QJsonDocument::Compact))
                      : QString();
-    return Command::script(hostScript("rest_request.sh"),
-                           {address.host, QString::number(address.port), address.authorityFile})
-        .as({})
+    const QStringList arguments{address.host, QString::number(address.port), address.authorityFile};
+    return (address.isForeign ? Command::script(hostScript("foreign_rest_request.sh"), arguments)
+                              : Command::script(hostScript("rest_request.sh"), arguments).as({}))
         .withSecretInput(Secret(requestText(address, request)))
         .within(request.limit)
         .shownAs(ClusterText::tr("%1 %2 on %3:%4")

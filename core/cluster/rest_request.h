@@ -35,6 +35,8 @@ struct RestAddress {
         authorityFile{}; ///< on the host that asks: where it is there, over TLS, and the member's certificate is of that CA
     Secret password;     ///< for calls that change something; empty = none
     QString user = ForeignPatroni().restUser;
+    bool isForeign =
+        false; ///< the host that asks is the member, and adds the TLS settings and the login of its Patroni
 };
 
 /// The REST API of a project's member.

@@ -99,6 +99,7 @@ QByteArray factScript(const FactRequest &request)
     head += variable(QStringLiteral("tls"), request.tlsDirectory);
     head += variable(QStringLiteral("live"), request.live ? 1 : 0);
     head += variable(QStringLiteral("only_patroni"), request.onlyPatroni ? 1 : 0);
+    head += variable(QStringLiteral("foreign"), request.foreign ? 1 : 0);
     head += variable(QStringLiteral("history"), request.history ? 1 : 0);
     head += variable(QStringLiteral("proxies"), request.proxies ? 1 : 0);
     head += variable(QStringLiteral("proxy_cluster"), request.proxyCluster);

@@ -232,6 +232,7 @@ struct HostFacts {
 
     std::optional<QJsonObject> patroni;        ///< GET /patroni of the local REST API
     std::optional<QJsonObject> patroniCluster; ///< GET /cluster
+    QString patroniFailure{};                  ///< why the HTTPS API of a foreign Patroni gave no answer
     std::optional<QJsonObject> patroniConfig;  ///< GET /config
     std::optional<QJsonObject> etcdHealth;     ///< {"health":"true"} of the local client port
     /// Members of `etcdctl member list -w json`. IDs are strings of decimal digits: they do not fit into JSON's doubles.
@@ -347,6 +348,7 @@ struct FactRequest {
     QString lockDirectory{};  ///< also the runs that hold a lock in it; "" = do not ask
     QString stateDirectory{}; ///< also the unfinished deployment and upgrade that it records; "" = do not ask
     QStringList links{};      ///< "HOST SERVICE PORT ADDRESS" of each service of another host to connect to
+    bool foreign = false;     ///< another tool may have configured Patroni and PostgreSQL
     bool operator==(const FactRequest &) const = default;
 };
 

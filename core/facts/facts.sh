@@ -7,7 +7,7 @@
 # answers of slow services, is gone when it ends. In a polling shell it also uses that shell's directory; see resident.sh.
 #
 # fact_script.cpp puts a head before it: candidates, upgrades, bin_dir, rest_port, etcd_port, postgres_port, password_roles, stanza, tls, live,
-# only_patroni, history, proxies, proxy_cluster, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository,
+# only_patroni, foreign, history, proxies, proxy_cluster, time_sync, firewall, firewalld_policy, recovery, scope, etcd_data, check_databases, check_repository,
 # virtual_ip, virtual_router_id, virtual_ip_cluster, wanted_databases (a condition on pg_database),
 # patroni_unit, etcd_unit, lock_directory, state_directory, measure_data, and a function with_LIST for each list of the request, which runs its arguments with the entries appended.
 # This file is enough for only_patroni, the most frequent poll. all_facts.sh adds the other parts.

@@ -156,6 +156,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     facts.patroni = parseHttpObject(sections.body("patroni"), {200});
     facts.patroniCluster = parseHttpObject(sections.body("patroni-cluster"), {200});
     facts.patroniConfig = parseHttpObject(sections.body("patroni-config"), {200});
+    facts.patroniFailure = text(sections.body("patroni-failure")).trimmed().section(QLatin1Char('\n'), -1);
     // A member that is not healthy says so with 503.
     facts.etcdHealth = parseHttpObject(sections.body("etcd-health"), {200, 503});
     facts.etcdMembers = parseEtcdMembers(sections.body("etcd-members"));

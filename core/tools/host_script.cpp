@@ -18,18 +18,32 @@ namespace howdah {
 
 namespace {
 
+const QRegularExpression &shellReference()
+{
+    static const QRegularExpression reference(
+        QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/(?|programs/(howdah/[\w./]+)|\S+/([\w.]+))\)")re"),
+        QRegularExpression::MultilineOption);
+    return reference;
+}
+
+struct ScriptCache {
+    std::mutex mutex;
+    QHash<QString, QString> texts;
+};
+
+/// The monitor sends the fact script to every host every few seconds.
+ScriptCache &scriptCache()
+{
+    static ScriptCache cache;
+    return cache;
+}
+
 QString expandScript(const QString &name, QStringList &included)
 {
     static const QRegularExpression comment(QStringLiteral(R"(^[ \t]*#.*\n)"), QRegularExpression::MultilineOption);
     static const QRegularExpression leadingBlankLines(QStringLiteral(R"(\A\n+)"));
-    static const QRegularExpression shellReference(
-        QStringLiteral(R"re(^\. core/\S+/([\w.]+)\n|"\$\(cat core/(?|programs/(howdah/[\w./]+)|\S+/([\w.]+))\)")re"),
-        QRegularExpression::MultilineOption);
 
-    QFile file(QStringLiteral(":/scripts/") + name);
-    if (!file.open(QIODevice::ReadOnly))
-        qFatal("script %s is not compiled in", qPrintable(name));
-    QString text = QString::fromUtf8(file.readAll());
+    QString text = hostScriptSource(name);
     if (!name.endsWith(QLatin1String(".sh")))
         return text;
     text.remove(comment).remove(leadingBlankLines);
@@ -37,7 +51,7 @@ QString expandScript(const QString &name, QStringList &included)
 
     QString result;
     qsizetype from = 0;
-    for (const QRegularExpressionMatch &match : shellReference.globalMatch(text)) {
+    for (const QRegularExpressionMatch &match : shellReference().globalMatch(text)) {
         result += text.mid(from, match.capturedStart() - from);
         from = match.capturedEnd();
         if (const QString word = match.captured(2); !word.isEmpty()) {
@@ -54,16 +68,39 @@ QString expandScript(const QString &name, QStringList &included)
 
 QString hostScript(const char *name)
 {
-    static std::mutex mutex;
-    static QHash<QString, QString> cache; // the monitor sends the fact script to every host every few seconds
+    ScriptCache &cache = scriptCache();
     const QString key = QString::fromLatin1(name);
-    const std::scoped_lock lock(mutex);
-    if (!cache.contains(key)) {
-        registerHostScripts();
+    const std::scoped_lock lock(cache.mutex);
+    if (!cache.texts.contains(key)) {
         QStringList included;
-        cache.insert(key, expandScript(key, included));
+        cache.texts.insert(key, expandScript(key, included));
     }
-    return cache.value(key);
+    return cache.texts.value(key);
+}
+
+QHash<QString, QString> loadedHostScripts()
+{
+    const std::scoped_lock lock(scriptCache().mutex);
+    return scriptCache().texts;
+}
+
+QString hostScriptSource(const QString &name)
+{
+    registerHostScripts();
+    QFile file(QStringLiteral(":/scripts/") + name);
+    if (!file.open(QIODevice::ReadOnly))
+        qFatal("script %s is not compiled in", qPrintable(name));
+    return QString::fromUtf8(file.readAll());
+}
+
+QStringList hostScriptReferences(const QString &name)
+{
+    QStringList names;
+    if (!name.endsWith(QLatin1String(".sh")))
+        return names;
+    for (const QRegularExpressionMatch &match : shellReference().globalMatch(hostScriptSource(name)))
+        names << match.captured(1) + match.captured(2);
+    return names;
 }
 
 } // namespace howdah

@@ -1,6 +1,7 @@
 #pragma once
 
-#include <QString>
+#include <QHash>
+#include <QStringList>
 
 namespace howdah {
 
@@ -15,5 +16,13 @@ namespace howdah {
 /// TOOL_wrapper to the words that precede the program: `pgbackrest_wrapper='timeout -k 1 30'`. To change a variable for one call, use a subshell:
 /// in the /bin/sh of Red Hat 8, `NAME=value function` keeps the value afterwards.
 [[nodiscard]] QString hostScript(const char *name);
+
+/// What hostScript() has returned so far, by name. It includes every script of a plan that this process has made.
+[[nodiscard]] QHash<QString, QString> loadedHostScripts();
+
+/// The file as it is in core/, with its comments and its references to other files.
+[[nodiscard]] QString hostScriptSource(const QString &name);
+/// The names of the files to which a shell script refers.
+[[nodiscard]] QStringList hostScriptReferences(const QString &name);
 
 } // namespace howdah

@@ -56,6 +56,8 @@ QString memberLine(const MemberStatus &member)
 
 QString etcdLine(const EtcdStatus &etcd)
 {
+    if (etcd.voters.empty())
+        return QStringLiteral("etcd\n  not monitored: the project has no host with the role etcd\n");
     QString text = QStringLiteral("etcd\n  %1 of %2 members healthy, quorum is %3")
                        .arg(etcd.healthy())
                        .arg(etcd.voters.size())

@@ -49,7 +49,8 @@ void addEtcd(RunningCluster &running, const HostFacts &facts)
 {
     Project &project = running.project;
     if (!facts.etcdMembers || facts.etcdMembers->isEmpty()) {
-        running.notes << ClusterText::tr("etcd did not respond on this host. Add the etcd members on the Hosts page.");
+        running.notes << ClusterText::tr("etcd is not monitored: it does not run on this host, or requires credentials "
+                                         "that Howdah does not have. Patroni still reports whether it can reach etcd.");
         return;
     }
     for (const QJsonValue member : *facts.etcdMembers) {
@@ -110,7 +111,7 @@ bool takeRepository(RepositorySettings &backup, const QMap<QString, QString> &op
                                                      {QStringLiteral("azure"), RepositoryType::Azure},
                                                      {QStringLiteral("sftp"), RepositoryType::Sftp}};
     const QString type = options.value(QStringLiteral("type"), QStringLiteral("posix"));
-    if (options.isEmpty() || !types.contains(type) || options.contains(QStringLiteral("host")))
+    if (options.isEmpty() || !types.contains(type))
         return false;
     backup.type = types.value(type);
     backup.path = options.value(QStringLiteral("path"), backup.path);
@@ -231,6 +232,7 @@ FactRequest memberRequest(int restPort, int etcdClientPort)
     request.restPort = restPort;
     request.etcdClientPort = etcdClientPort;
     request.tlsDirectory = tlsDirectory(QStringLiteral("*"));
+    request.foreign = true;
     return request;
 }
 
@@ -241,11 +243,11 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
         return fail(
             ErrorKind::Connect,
             ClusterText::tr("Patroni is not responding on port %1 of %2.").arg(restPort).arg(address),
-            facts.patroni
-                ? ClusterText::tr(
-                    "Patroni responds but does not list the cluster members. Check that it is version 3 or later.")
-                : ClusterText::tr(
-                    "Check that this host is a cluster member and that the port is Patroni’s REST API port."));
+            facts.patroni ? ClusterText::tr(
+                "Patroni responds but does not list the cluster members. Check that it is version 3 or later.")
+                          : ClusterText::tr(
+                              "Check that this host is a cluster member and that the port is Patroni’s REST API port."),
+            facts.patroniFailure);
     const QJsonArray members = facts.patroniCluster->value(QLatin1String("members")).toArray();
     if (std::any_of(members.begin(), members.end(), [](const QJsonValue &member) {
             return parseMemberRole(member[QLatin1String("role")].toString()) == MemberRole::StandbyLeader;
@@ -312,18 +314,25 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
         takeLayout(QString::fromUtf8(contentOf(patroniFile)), member, project);
     } else {
         takeForeignPlaces(member, project);
+        project.security.tls = project.security.tls && !project.isForeign(); // its certificates are not Howdah's
         running.notes << ClusterText::tr("This cluster was not deployed by Howdah. You can monitor and manage it, but "
                                          "you cannot deploy to it until you adopt it.");
     }
     takeMemberDatabases(running, member);
     // The package's own file names a repository, too, and no stanza.
     const QByteArray backups = '\n' + contentOf(pgbackrestFile);
-    if (!backups.contains("\n[" + project.cluster.toUtf8() + ']')
-        || !takeRepository(project.backup, repositoryOptions(backups, "repo1-")))
-        running.notes << ClusterText::tr(
-            "No backup configuration was found. If the cluster has backups, configure them on the Backups page.");
-    else
-        takeRepository(project.backup.second, repositoryOptions(backups, "repo2-"));
+    const QMap<QString, QString> first = repositoryOptions(backups, "repo1-");
+    if (!backups.contains("\n[" + project.cluster.toUtf8() + ']') || !takeRepository(project.backup, first)) {
+        running.notes << ClusterText::tr("No pgBackRest stanza named %1 was found. If the cluster has backups, "
+                                         "configure them on the Backups page.")
+                             .arg(project.cluster);
+        return;
+    }
+    takeRepository(project.backup.second, repositoryOptions(backups, "repo2-"));
+    if (const QString host = first.value(QStringLiteral("host")); !host.isEmpty())
+        running.notes << ClusterText::tr("The backups are on the repository host %1. Howdah lists them, but takes "
+                                         "none: run pgBackRest on that host.")
+                             .arg(host);
 }
 
 } // namespace howdah

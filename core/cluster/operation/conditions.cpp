@@ -6,6 +6,7 @@
 #include "core/cluster/status/member_report.h"
 
 #include <algorithm>
+#include <set>
 
 namespace howdah {
 
@@ -104,6 +105,16 @@ std::vector<OperationIntent> proposalsOf(const Alert &alert, const ClusterStatus
     return intents;
 }
 
+bool needsHowdahsDeployment(const Alert &alert)
+{
+    using enum TaskId;
+    static const std::set<TaskId> tasks{Backup, Deploy, Plan, Recover, Renew, Restore, Revert, Rotate, Update, Verify};
+    const AlertAction action = definitionOf(alert.kind).action;
+    return alert.next.tasks.empty()
+               ? action == AlertAction::Review || action == AlertAction::Backup || action == AlertAction::TestRestore
+               : tasks.contains(alert.next.tasks.front().id);
+}
+
 } // namespace
 
 bool isNotStreaming(const MemberStatus &member)
@@ -134,6 +145,11 @@ void withdrawUnsafeAdvice(const AlertInput &input, std::vector<Alert> &alerts)
     for (Alert &alert : alerts) {
         if (alert.isExpected)
             continue;
+        if (input.project.isForeign() && needsHowdahsDeployment(alert)) {
+            alert.next = Words::tr("Resolve this with the tool that deployed the cluster.");
+            alert.isDeferred = true;
+            continue;
+        }
         for (const OperationIntent &intent : proposalsOf(alert, input.status)) {
             const std::vector<Condition> conditions = conditionsFor(intent, input, alerts);
             if (conditions.empty() || conditions.front().gate < Gate::Confirm)

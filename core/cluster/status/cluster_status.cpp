@@ -448,6 +448,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
                             return host.patroni && host.patroni->value(QLatin1String("pause")).toBool();
                         }));
     status.scheduled = scheduledIn(list);
+    status.hasForeignHttps = project.isForeign() && list[u"members"][0][u"api_url"].toString().startsWith(u"https:");
     status.restoreTests = restoreTestsOf(project, facts);
     for (const Host &host : project.hosts) {
         const HostFacts &found = hostIn(facts, host.name);

@@ -207,6 +207,7 @@ struct ClusterStatus {
     QStringList localCommits{}; ///< see localCommitScopes()
     /// No current member list was read, and a member did not answer. An empty `leader` then does not mean that there is none.
     bool isListUnread = false;
+    bool hasForeignHttps = false; ///< Patroni's API uses TLS with certificates that are not Howdah's
 
     [[nodiscard]] bool isLeaderUnknown() const { return leader.isEmpty() && isListUnread; }
 

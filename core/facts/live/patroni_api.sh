@@ -5,6 +5,7 @@
 # shellcheck disable=SC2034 # some variables are read by the other parts
 #
 # The part of the fact script that finds the listening ports and queries Patroni; see facts.sh.
+. core/tools/scripts/foreign_patroni.sh
 . core/tools/scripts/http.sh
 . core/facts/live/resident.sh
 
@@ -118,6 +119,17 @@ http_job() {
     resident_request "$@" || job "$1" http_get "$2" "$3" "$4"
 }
 
+# One program sends all requests, because starting it is most of their cost. Its last section has its error, if any.
+foreign_sections() {
+    set -- "== $mark patroni" /patroni "== $mark patroni-cluster" /cluster
+    [ "$only_patroni" = 1 ] || set -- "$@" "== $mark patroni-config" /config
+    [ "$history" = 0 ] || set -- "$@" "== $mark patroni-history" /history
+    patroni_python_wrapper="bounded $((patience * 2))"
+    { failure=$(foreign_patroni get "$rest_port" "$reach" "$patience" "$@" 2>&1 >&3); } 3>&1
+    frame patroni-failure
+    printf '%s\n' "$failure"
+}
+
 patroni() {
     client=
     # Of a cluster whose name is not known yet: the one that is there.
@@ -126,6 +138,10 @@ patroni() {
     if [ -n "$tls" ] && [ -r "$tls/ca.pem" ]; then scheme=https authority=$tls/ca.pem; fi
     find_rest_port
     if [ "$rest_port" -ne 0 ] && reach "$rest_port"; then
+        if [ "$foreign$scheme" = 1http ] && [ "$(cached_line api-scheme 60 foreign_patroni scheme "$rest_port" 2>/dev/null)" = https ]; then
+            job foreign-patroni foreign_sections
+            return
+        fi
         http_job patroni "$reach" "$rest_port" /patroni
         http_job patroni-cluster "$reach" "$rest_port" /cluster
         [ "$only_patroni" = 0 ] || return

@@ -6,6 +6,7 @@
 #
 # The part of Howdah's fact script that asks the services; facts.sh, which includes it, says how both work.
 . core/tools/scripts/etcdctl.sh
+. core/tools/scripts/find_socket.sh
 . core/tools/scripts/pgbackrest.sh
 . core/facts/live/alert_sql.sh
 . core/facts/live/patroni_api.sh
@@ -316,7 +317,9 @@ END
         fi
     fi
     [ "$postgres_port" -ne 0 ] && have runuser || return
-    for dir in /var/run/postgresql /run/postgresql /tmp; do
+    socket_directory=/var/run/postgresql
+    [ "$foreign" = 0 ] || find_socket "$postgres_port"
+    for dir in "$socket_directory" /run/postgresql /tmp; do
         [ -S "$dir/.s.PGSQL.$postgres_port" ] && is_own_socket "$dir/.s.PGSQL.$postgres_port" || continue
         if [ "$settings" = 1 ]; then
             job settings as_postgres timeout -k 1 "$((patience + 1))" sh -c "$ask_live" ask "$psql" "$dir" "$postgres_port" \

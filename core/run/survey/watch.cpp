@@ -71,6 +71,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.restPort = host.has(Role::Postgres) ? project.patroni.restPort : 0;
     request.tlsDirectory = tlsDirectory(project.cluster);
     request.onlyPatroni = look == Look::Patroni;
+    request.foreign = project.isForeign();
     request.lockDirectory = QLatin1String(runLockDirectory);
     if (host.has(Role::Postgres))
         request.stateDirectory = QLatin1String(recordsDirectory) + u'/' + project.cluster;

@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/operation/leader_lock.h"
+#include "core/plan/context.h"
 #include "core/workflow/backup/backup_commands.h"
 #include "core/workflow/workflow_text.h"
 
@@ -38,6 +39,8 @@ Result<Survey> BackupWorkflow::survey(ClusterSession &session, const std::stop_t
 Plan BackupWorkflow::plan(const Snapshot &snapshot) const
 {
     const Project &project = snapshot.project;
+    if (const std::optional<Error> foreign = refusalOfForeign(project))
+        return {{}, {*foreign}};
     if (project.backup.type == RepositoryType::None)
         return {{}, {{ErrorKind::Usage, WorkflowText::tr("%1 has no backup repository").arg(project.cluster), {}, {}}}};
     if (repositoryOf(project, repository_).type == RepositoryType::None)

@@ -147,6 +147,8 @@ Change switchoverChange(const Switchover &switchover, const OperationContext &co
 
 QString awaitedMember(const Operation &operation, const ClusterStatus &before)
 {
+    if (before.hasForeignHttps)
+        return {}; // the program that waits on the host cannot call that API, so the cluster's status is awaited
     if (const auto *copy = std::get_if<Reinitialize>(&operation))
         return copy->member;
     const auto *order = std::get_if<ServiceOrder>(&operation);

@@ -65,13 +65,16 @@ Result<RunningCluster> discoverCluster(const PullSource &source, Transport &tran
     const QString patroni = ClusterPaths(running->project.cluster).patroniConfig();
     const QString pgbackrest = QLatin1String(ClusterPaths::pgbackrestConfig);
     FactRequest request;
-    request.files << patroni << pgbackrest << allPlatforms(running->project).etcdEnvironmentFiles
+    const QString packagedPgbackrest = QStringLiteral("/etc/pgbackrest/pgbackrest.conf"); // pgBackRest prefers it
+    request.foreign = true;
+    request.files << patroni << pgbackrest << packagedPgbackrest << allPlatforms(running->project).etcdEnvironmentFiles
                   << pulledFilePaths(running->project);
     request.postgresPort = running->project.postgres.port;
     const Result<HostFacts> files = gatherFacts(host.name, request, transport, stop);
     if (!files)
         return fail(files.error());
-    takeMemberFiles(*running, files->file(patroni), files->file(pgbackrest), *files);
+    takeMemberFiles(*running, files->file(patroni),
+                    files->file(files->file(packagedPgbackrest).content ? packagedPgbackrest : pgbackrest), *files);
     if (running->project.isForeign())
         return running;
     takeEtcdToken(*files, running->project);

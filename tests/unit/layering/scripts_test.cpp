@@ -182,7 +182,8 @@ TEST(HostScripts, tools_are_called_from_one_place)
               "core/tools/tool_calls.cpp\n");
 }
 
-// Apart from http.sh and rest.py, these test whether a port is open, read a certificate, send a request to S3, or carry rsync.
+// Apart from http.sh, rest.py and foreign_patroni.py, these test whether a port is open, read a certificate, send a request to S3, or
+// carry rsync.
 TEST(HostScripts, patroni_has_one_http_client)
 {
     EXPECT_EQ(
@@ -196,6 +197,7 @@ TEST(HostScripts, patroni_has_one_http_client)
         "core/preflight/ports/probe_ports.sh\n"
         "core/programs/howdah/rest.py\n"
         "core/programs/howdah/upgrade/tunnel.py\n"
+        "core/tools/scripts/foreign_patroni.py\n"
         "core/tools/scripts/http.sh\n"
         "core/workflow/alerting/send_test_alert.py\n"
         "templates/virtual_ip/check_CLUSTER\n");

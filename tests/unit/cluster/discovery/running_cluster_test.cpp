@@ -125,7 +125,7 @@ TEST(ProjectFromMembers, UnderstandsVersion3)
     EXPECT_EQ(project.postgres.firstLeader, "pg1");
     EXPECT_EQ(project.findHost("pg1")->address, "192.0.2.11") << "known by the first part of its host name";
     EXPECT_EQ(project.patroni.synchronousMode, SynchronousMode::Strict);
-    EXPECT_TRUE(made->notes.first().contains("etcd did not respond"));
+    EXPECT_TRUE(made->notes.first().contains("etcd is not monitored"));
 }
 
 TEST(ProjectFromMembers, WithoutLeaderAndConfigurationItIsStillAProject)
@@ -203,7 +203,7 @@ TEST(ProjectFromMembers, AnothersClusterIsForWatching)
     EXPECT_EQ(running.project.postgres.dataParent, "");
     EXPECT_EQ(running.project.backup.type, RepositoryType::None);
     EXPECT_TRUE(running.notes.join(' ').contains("cannot deploy to it"));
-    EXPECT_TRUE(running.notes.join(' ').contains("No backup configuration was found"));
+    EXPECT_TRUE(running.notes.join(' ').contains("No pgBackRest stanza"));
 }
 
 TEST(ProjectFromMembers, WhoIsLetInStaysSoAndBalancersAreNamed)
