@@ -88,6 +88,8 @@ std::vector<TaskRow> TaskText::rows()
                      "history prod.howdah --incidents\n"
                      "history prod.howdah --revisions -o json"},
         {.name = "report", .command = "report", .group = monitor, .examples = "report prod.howdah --days 30"},
+        {.name = "support-bundle",
+         .command = "support-bundle", .group = monitor, .examples = "support-bundle prod.howdah"},
         {.name = "monitoring", .command = "monitoring", .group = monitor,
          .examples = "monitoring export prod.howdah prometheus\n"
                      "monitoring test prod.howdah"},

@@ -13,6 +13,7 @@
 #include "ui/monitor/copies/kept_copies_dialog.h"
 #include "ui/monitor/drill/drill_dialog.h"
 #include "ui/monitor/history/report_window.h"
+#include "ui/monitor/history/support_bundle_dialog.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
 #include "ui/monitor/migration/migration_dialog.h"
 #include "ui/monitor/operations/config_dialog.h"
@@ -138,8 +139,11 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
         open(dialog);
         dialog->look();
     });
+    supportBundle = make(QStringLiteral("document-export"), tr("Support &bundle…"),
+                         [this] { open(new SupportBundleDialog(workspace_, window_)); });
     charts = make(QStringLiteral("speedometer"), tr("Charts"), [this] { Q_EMIT chartsRequested(); });
-    for (QAction *action : {logs, files, activity, copyFacts, charts, allLogs, report, parameters, users, operations})
+    for (QAction *action :
+         {logs, files, activity, copyFacts, charts, allLogs, report, supportBundle, parameters, users, operations})
         action->setProperty("changesHosts", false);
     // None for what interrupts clients: a habit of another program must move no leader.
     parameters->setShortcut(QKeySequence(Qt::CTRL | Qt::Key_E));
@@ -277,7 +281,7 @@ void MonitorActions::updateCluster()
         change.refused = foreign;
         judge(action, change);
     }
-    for (QAction *action : {recover, keptCopies, charts, allLogs, report})
+    for (QAction *action : {recover, keptCopies, charts, allLogs, report, supportBundle})
         action->setEnabled(watching_);
     drift->setEnabled(dynamicConfigOf(workspace_.monitor).has_value());
 }
@@ -326,7 +330,9 @@ void MonitorActions::updateBackups()
     const Project &project = workspace_.monitor.project();
     const ClusterStatus &status = workspace_.monitor.status();
     OperationForecast backup{tr("Back up %1 now").arg(project.cluster), {}};
-    if (project.backup.type == RepositoryType::None)
+    if (project.isForeign())
+        backup.refused = refusalOfForeign(project);
+    else if (project.backup.type == RepositoryType::None)
         backup.refused = Error{ErrorKind::Blocked, tr("No backup repository is configured"), {}, {}};
     else if (status.leader.isEmpty())
         backup.refused = Error{ErrorKind::Blocked, tr("Cannot back up: the cluster has no leader"), {}, {}};

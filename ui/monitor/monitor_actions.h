@@ -54,6 +54,7 @@ public:
     QAction *charts;
     QAction *allLogs;
     QAction *report; ///< for audits
+    QAction *supportBundle;
     QAction *users;
     QAction *clients;  ///< how they connect; changes nothing
     QAction *terminal; ///< changes nothing by itself

@@ -200,8 +200,8 @@ void MainMenu::fillMaintenance(QMenu &menu, const ProjectDocument &document, con
     QAction *authority = offer("fingerprint", tr("Rotate the C&A…"), Maintenance::RotateAuthority,
                                tr("TLS, SSL, certificate authority"));
     menu.addSeparator();
-    menu.addActions(
-        {withKeywords(actions.configure, tr("edit-config, YAML, ttl, dynamic configuration")), actions.report});
+    menu.addActions({withKeywords(actions.configure, tr("edit-config, YAML, ttl, dynamic configuration")),
+                     actions.report, actions.supportBundle});
     fillAlerting(menu, document);
     menu.addSeparator();
     QAction *giveBack = offer("edit-undo", tr("Undo adoption of existin&g servers…"), Maintenance::GiveBack);

@@ -19,26 +19,18 @@ TEST(Systems, are_known_by_name_in_few_places)
     static const QRegularExpression name(QStringLiteral(
         R"re(\bapt-get\b|\bdpkg\b|\bdnf\b|"apt"|/etc/apt\b|/etc/yum|/etc/default/etcd|/etc/etcd/|/usr/lib/postgresql|/usr/pgsql|)re"
         R"re("(debian|ubuntu|rhel|rocky|centos)")re"));
-    const QSet<QString> speakers{// Package managers, their sources and the words that they say.
-                                 "core/resource/apt_commands.cpp",
-                                 "core/resource/dnf_commands.cpp",
-                                 "core/resource/packages.cpp",
-                                 "core/plan/recipes/packages/apt_source.cpp",
-                                 "core/plan/recipes/packages/additional_sources.cpp",
-                                 "core/plan/recipes/packages/yum_source.cpp",
-                                 "core/plan/recipes/packages/package_sources.cpp",
-                                 "core/plan/recipes/packages/hidden_packages.cpp",
-                                 "core/plan/recipes/os/os_recipe.cpp",
-                                 "core/preflight/mirror_probe.cpp",
-                                 "core/preflight/package_probe.cpp",
-                                 "core/preflight/package_checks.cpp",
-                                 "core/facts/facts_parser.cpp",
-                                 "core/plan/recipes/os/other_updaters.cpp",
-                                 "core/project/rules/package_rules.cpp",
-                                 "core/run/diagnosis/package_patterns.cpp",
-                                 "core/run/diagnosis/service_patterns.cpp",
-                                 "core/resource/carried_packages.cpp",
-                                 "core/plan/package_folder.cpp"};
+    const QSet<QString> speakers{
+        // Package managers, their sources and the words that they say.
+        "core/resource/apt_commands.cpp", "core/resource/dnf_commands.cpp", "core/resource/packages.cpp",
+        "core/plan/recipes/packages/apt_source.cpp", "core/plan/recipes/packages/additional_sources.cpp",
+        "core/plan/recipes/packages/yum_source.cpp", "core/plan/recipes/packages/package_sources.cpp",
+        "core/plan/recipes/packages/hidden_packages.cpp", "core/plan/recipes/os/os_recipe.cpp",
+        "core/preflight/mirror_probe.cpp", "core/preflight/package_probe.cpp", "core/preflight/package_checks.cpp",
+        "core/facts/facts_parser.cpp", "core/plan/recipes/os/other_updaters.cpp",
+        "core/project/rules/package_rules.cpp", "core/run/diagnosis/package_patterns.cpp",
+        "core/run/diagnosis/service_patterns.cpp", "core/resource/carried_packages.cpp", "core/plan/package_folder.cpp",
+        // Leaves out their configuration, which can hold the password of a proxy.
+        "core/history/support/support_bundle.cpp"};
     QSet<QString> found;
     for (const char *folder : {"core", "app", "ui"}) {
         QDirIterator it(sourcePath() + QLatin1Char('/') + QLatin1String(folder), {"*.cpp", "*.h"}, QDir::Files,

@@ -22,6 +22,7 @@
 #include "ui/monitor/drill/drill_dialog.h"
 #include "ui/monitor/history/logs_tab.h"
 #include "ui/monitor/history/report_window.h"
+#include "ui/monitor/history/support_bundle_dialog.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/migration/migration_dialog.h"
 #include "ui/monitor/operations/config_dialog.h"
@@ -321,6 +322,8 @@ std::vector<Scene> monitorDialogScenes()
                                                  "dba@desk"}));
                    return made;
                }),
+        dialog("support-bundle", plain,
+               [](ui::Workspace &workspace) { return new ui::SupportBundleDialog(workspace); }),
         dialog("services", plain, [](ui::Workspace &workspace) { return new ui::ServiceDialog(workspace, "pg1"); }),
         dialog("restart-leader", plain,
                [](ui::Workspace &workspace) { return new ui::RestartDialog(workspace, "pg1"); }),
