@@ -22,6 +22,9 @@ inline constexpr auto pageKind = "PAGE";
 inline constexpr auto timeKind = "TIME";
 inline constexpr auto clusterKind = "NAME"; ///< typed by a person who has read what is lost, and offered by nobody
 
+/// The heading of the options that many commands share. Help lists them last.
+inline constexpr auto commonGroup = "Common options";
+
 /// An unquoted Windows path loses its backslashes in the shell. As a secrets file, it would be created empty.
 inline QString localPath(const char *option, const std::string &value)
 {
@@ -49,10 +52,13 @@ public:
     void login(CLI::App *command, CommonOptions &options)
     {
         text(command, "--known-hosts", options.knownHostsFile, "Known hosts file (default: ~/.ssh/known_hosts)",
-             fileKind);
-        command->add_flag("--accept-new-host-keys", options.acceptNewKeys,
-                          "Accept and save unknown host keys without asking (a changed key is always an error)");
-        command->add_flag("--no-input", options.noInput, "Never prompt; fail if input is required");
+             fileKind)
+            ->group(commonGroup);
+        command
+            ->add_flag("--accept-new-host-keys", options.acceptNewKeys,
+                       "Accept and save unknown host keys without asking (a changed key is always an error)")
+            ->group(commonGroup);
+        command->add_flag("--no-input", options.noInput, "Never prompt; fail if input is required")->group(commonGroup);
     }
 
     void common(CLI::App *command, CommonOptions &options)
@@ -60,36 +66,59 @@ public:
         text(command, "project", options.projectFile, "Project file", projectKind)->required();
         text(command, "--secrets", options.secretsFile,
              "Secrets file to use instead of the keychain (JSON with mode 0600, or encrypted by the desktop app)",
-             fileKind);
+             fileKind)
+            ->group(commonGroup);
         login(command, options);
         // By the zone of the process: every time that people read follows it, and nothing else does.
-        command->add_flag_callback(
-            "--utc",
-            [] {
-                qputenv("TZ", "UTC");
-                tzset();
-            },
-            "Show times in UTC instead of the local time zone");
+        command
+            ->add_flag_callback(
+                "--utc",
+                [] {
+                    qputenv("TZ", "UTC");
+                    tzset();
+                },
+                "Show times in UTC instead of the local time zone")
+            ->group(commonGroup);
     }
 
     /// For every command that changes the cluster.
     void workflow(CLI::App *command, CommonOptions &options)
     {
-        command->add_flag("--dry-run", options.dryRun,
-                          "Dry run: show the steps with their full scripts, and run nothing");
-        command->add_flag("-v,--verbose", options.verbose, "Also show the output from the hosts");
+        command->add_flag("--dry-run", options.dryRun, "Dry run: show the steps with their commands, and run nothing")
+            ->group(commonGroup);
+        command->add_flag("--full", options.full, "With --dry-run: also print the scripts and programs, once each")
+            ->needs("--dry-run")
+            ->group(commonGroup);
+        command->add_flag("-v,--verbose", options.verbose, "Also show the output from the hosts")->group(commonGroup);
         text(command, "--journal", options.runLog,
-             "Write the run log to this file (default: a new file in ~/.local/share/howdah/runs)", fileKind);
+             "Write the run log to this file (default: a new file in ~/.local/share/howdah/runs)", fileKind)
+            ->group(commonGroup);
+    }
+
+    /// The only way to ask for JSON where -o names a file.
+    static void jsonFlag(CLI::App *command, CommonOptions &options)
+    {
+        command
+            ->add_flag_callback(
+                "--json", [&options] { options.json = true; }, "Print the result as JSON")
+            ->group(commonGroup);
+    }
+
+    static void output(CLI::App *command, CommonOptions &options)
+    {
+        command
+            ->add_option_function<std::string>(
+                "-o,--output", [&options](const std::string &form) { options.json = form == "json"; }, "Output format")
+            ->check(CLI::IsMember({"text", "json"}))
+            ->group(commonGroup);
+        jsonFlag(command, options);
     }
 
     /// With -o json as well: for a command whose result a program may want to read.
     void commonWithOutput(CLI::App *command, CommonOptions &options)
     {
         common(command, options);
-        command
-            ->add_option_function<std::string>(
-                "-o,--output", [&options](const std::string &form) { options.json = form == "json"; }, "Output format")
-            ->check(CLI::IsMember({"text", "json"}));
+        output(command, options);
     }
 };
 

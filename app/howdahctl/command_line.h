@@ -24,7 +24,8 @@ struct CommonOptions {
     QString confirm;        ///< --confirm: the name that agrees to a loss; "" = none
     QString runLog;         ///< --journal; "" = with the user's other run logs
     bool verbose = false;   ///< --verbose: the hosts' output too
-    bool dryRun = false;    ///< --dry-run: print the plan with all scripts, and run nothing
+    bool dryRun = false;    ///< --dry-run: print the plan with its commands, and run nothing
+    bool full = false;      ///< --full: also print the scripts and programs
     bool onlyCheck = false; ///< update --check
     bool overwrite = false; ///< --overwrite: deploy files that are older than the cluster
 };
@@ -107,7 +108,7 @@ int runActivity(const CommonOptions &common, const ActivityOptions &options);
 int runConnect(const CommonOptions &common, const ConnectOptions &options);
 /// Prints the report for audits as HTML; also where hosts do not answer, then with exit code 3.
 int runReport(const CommonOptions &common, int days);
-int runImport(const ImportOptions &options);
+int runImport(const CommonOptions &common, const ImportOptions &options);
 /// `preset`: a value of patroni.failover_preset; "" = the default for new projects.
 int runNew(const QString &output, const QString &preset);
 

@@ -1,6 +1,7 @@
 #include "app/howdahctl/arguments.h"
 #include "app/howdahctl/command_guide.h"
 #include "app/howdahctl/command_line.h"
+#include "app/howdahctl/command_words.h"
 #include "app/howdahctl/commands/adopt_commands.h"
 #include "app/howdahctl/commands/clone_command.h"
 #include "app/howdahctl/commands/copies_command.h"
@@ -12,6 +13,7 @@
 #include "app/howdahctl/commands/pull_command.h"
 #include "app/howdahctl/commands/removal_commands.h"
 #include "app/howdahctl/commands/restore_command.h"
+#include "app/howdahctl/commands/support_bundle_command.h"
 #include "app/howdahctl/commands/tables_command.h"
 #include "app/howdahctl/commands/upgrade/upgrade_command.h"
 #include "app/howdahctl/exit_code.h"
@@ -38,19 +40,23 @@ using namespace howdah::ctl;
 namespace {
 
 /// Help and version are no errors. To CLI11 a word that is no command is a missing command.
-int tellUsage(const CLI::App &app, const CLI::ParseError &error, const QString &first)
+int tellUsage(const CLI::App &app, const CLI::ParseError &error, const QStringList &words)
 {
-    if (error.get_exit_code() == 0)
+    const QString first = words.value(0);
+    QStringList commands;
+    for (const CLI::App *command : app.get_subcommands([](const CLI::App *) { return true; }))
+        commands << QString::fromStdString(command->get_name());
+    const bool isKnown = first.isEmpty() || first.startsWith(QLatin1Char('-')) || commands.contains(first);
+    if (error.get_exit_code() == 0 && (isKnown || QCoreApplication::arguments().value(1) != u"help"))
         return app.exit(error);
     if (QCoreApplication::arguments().contains(QLatin1String("--nagios")))
         return reportToNagios({howdah::ErrorKind::Usage,
                                QString::fromLocal8Bit(error.what()),
                                QStringLiteral("see howdahctl status --help"),
                                {}});
-    QStringList commands;
-    for (const CLI::App *command : app.get_subcommands([](const CLI::App *) { return true; }))
-        commands << QString::fromStdString(command->get_name());
-    if (first.isEmpty() || first.startsWith(QLatin1Char('-')) || commands.contains(first)) {
+    if (isKnown) {
+        if (const QString suggestion = optionSuggestion(usageOf(app), words); !suggestion.isEmpty())
+            tell(QStringLiteral("howdahctl: ") + suggestion);
         app.exit(error);
         setJsonError({howdah::ErrorKind::Usage, QString::fromLocal8Bit(error.what()), {}, {}});
         return UsageError;
@@ -93,7 +99,7 @@ int main(int argc, char **argv)
 
     CLI::App *ping =
         app.add_subcommand("ping", "Test the SSH login to every host and show its OS, cores and clock skew");
-    arguments.common(ping, common);
+    arguments.commonWithOutput(ping, common);
     ping->callback([&] { code = runPing(common); });
 
     CLI::App *check =
@@ -109,6 +115,7 @@ int main(int argc, char **argv)
     CLI::App *plan = app.add_subcommand("plan", "Dry run of a deployment: show the steps that deploy would run now");
     arguments.commonWithOutput(plan, common);
     plan->add_flag("--diff", planOptions.diff, "Also show every command and file diff");
+    plan->add_flag("--full", common.full, "As --diff, and also print the scripts and programs, once each");
     plan->add_flag("--check", planOptions.check, "Exit with code 6 if changes are pending (configuration drift)");
     plan->add_flag("--overwrite", common.overwrite, "Show the plan of deploy --overwrite");
     plan->callback([&] { code = runPlan(common, planOptions); });
@@ -232,7 +239,7 @@ int main(int argc, char **argv)
 
     ConnectOptions connectOptions;
     CLI::App *connect = app.add_subcommand("connect", "Print a connection string for applications (contacts no host)");
-    arguments.common(connect, common);
+    arguments.commonWithOutput(connect, common);
     arguments.text(connect, "--database", connectOptions.database,
                    "Database name (default: the first database in the project)", databaseKind);
     arguments
@@ -269,6 +276,7 @@ int main(int argc, char **argv)
     activity->callback([&] { code = runActivity(common, activityOptions); });
     addTablesCommand(app, arguments, common, code);
     addVacuumCommand(app, arguments, common, code);
+    addSupportBundleCommand(app, arguments, common, code);
 
     int days = 90;
     CLI::App *audit = app.add_subcommand("report", "Print an audit report as a single HTML page (changes nothing)");
@@ -319,6 +327,7 @@ int main(int argc, char **argv)
     arguments.text(importing, "--cluster", importOptions.cluster, "Cluster to import, if the files define several");
     arguments.text(importing, "--secrets", importOptions.secretsFile,
                    "Write the imported passwords and keys to this file (JSON, mode 0600)", fileKind);
+    Arguments::jsonFlag(importing, common);
     importing->footer("Reads the files of the pg-patroni-backrest playbook, autobase (postgresql_cluster) and pigsty, "
                       "and reports\nskipped settings.\ngroup_vars and host_vars next to the inventory are read "
                       "automatically. No host is contacted or changed.");
@@ -326,7 +335,7 @@ int main(int argc, char **argv)
         importOptions.files << inventory;
         for (const std::string &file : further)
             importOptions.files << QString::fromStdString(file);
-        code = runImport(importOptions);
+        code = runImport(common, importOptions);
     });
 
     CLI::App *create = app.add_subcommand("new", "Create a project file from a template");
@@ -343,12 +352,17 @@ int main(int argc, char **argv)
     addManualCommand(app, arguments, code);
 
     addCommandGuide(app);
-    if (howdah::usage::answers(usageOf(app), namesOfKind))
+    const howdah::usage::Command program = usageOf(app);
+    if (howdah::usage::answers(program, namesOfKind))
         return Success;
+    const QStringList words = inParserOrder(program, QCoreApplication::arguments().mid(1));
+    std::vector<std::string> reversed;
+    for (auto word = words.crbegin(); word != words.crend(); ++word)
+        reversed.push_back(word->toStdString());
     try {
-        app.parse(argc, argv);
+        app.parse(reversed);
     } catch (const CLI::ParseError &error) {
-        code = tellUsage(app, error, argc > 1 ? QString::fromLocal8Bit(argv[1]) : QString());
+        code = tellUsage(app, error, words);
     }
     if (common.json)
         printJsonResult(code);

@@ -20,6 +20,15 @@ QString text(const std::string &words)
     return QString::fromStdString(words);
 }
 
+/// As a shell hands it over: quoted, and with ~ for the home.
+QString fileOf(QString word)
+{
+    static const QRegularExpression quotes(QStringLiteral(R"(["']|\\(?=.))"));
+    return expandHome(word.remove(quotes));
+}
+
+} // namespace
+
 usage::Argument argumentOf(const CLI::Option &option)
 {
     usage::Argument argument;
@@ -39,15 +48,6 @@ usage::Argument argumentOf(const CLI::Option &option)
     argument.isRepeated = option.get_items_expected_max() > 1;
     return argument;
 }
-
-/// As a shell hands it over: quoted, and with ~ for the home.
-QString fileOf(QString word)
-{
-    static const QRegularExpression quotes(QStringLiteral(R"(["']|\\(?=.))"));
-    return expandHome(word.remove(quotes));
-}
-
-} // namespace
 
 usage::Command usageOf(const CLI::App &app)
 {

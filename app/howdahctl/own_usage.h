@@ -6,6 +6,8 @@
 
 namespace howdah::ctl {
 
+[[nodiscard]] usage::Argument argumentOf(const CLI::Option &option);
+
 /// What CLI11 was told, as the manual page and the shells' completion want it.
 [[nodiscard]] usage::Command usageOf(const CLI::App &app);
 

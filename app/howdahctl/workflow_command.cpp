@@ -7,6 +7,7 @@
 #include "app/howdahctl/terminal/console.h"
 #include "core/base/text_only.h"
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace howdah::ctl {
@@ -28,7 +29,8 @@ int showDryRun(const CommonOptions &common, const Prepared &prepared, bool hasSu
         const QJsonObject json = hasSummary ? deploymentJson(prepared.project, prepared.facts, plan) : planJson(plan);
         setJsonResult(json, QJsonDocument::Indented);
     } else {
-        print((hasSummary ? deploymentText(prepared.project, prepared.facts, plan, true) : planText(plan, true))
+        const PlanDetail detail = common.full ? PlanDetail::Full : PlanDetail::Commands;
+        print((hasSummary ? deploymentText(prepared.project, prepared.facts, plan, detail) : planText(plan, detail))
                   .trimmed());
     }
     if (!plan.blocked.empty())
@@ -54,6 +56,13 @@ std::optional<Consent> consentFor(const CommonOptions &common, const Prepared &p
     return agreed(common, prepared.forecast.peril, common.confirm,
                   plan.steps.size() > 1 ? QStringLiteral("Run these %1 steps?").arg(plan.steps.size())
                                         : QStringLiteral("Continue?"));
+}
+
+void setJsonOutcome(const Outcome &outcome)
+{
+    setJsonResult({{QStringLiteral("done"), !outcome.error},
+                   {QStringLiteral("summary"), outcome.error ? outcome.error->what : outcome.summary},
+                   {QStringLiteral("details"), QJsonArray::fromStringList(outcome.details)}});
 }
 
 } // namespace
@@ -127,6 +136,19 @@ int printSummary(const Prepared &, const Outcome &outcome)
         return report(*outcome.error);
     print((QStringList{textOnly(outcome.summary)} + outcome.details).join(QLatin1Char('\n')));
     return Success;
+}
+
+int reportOutcome(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome)
+{
+    setJsonOutcome(outcome);
+    return common.json && !outcome.error ? Success : printSummary(prepared, outcome);
+}
+
+int concludeSteps(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome, const QString &command)
+{
+    setJsonOutcome(outcome);
+    const std::optional<int> code = reportUnfinished(prepared, outcome, command);
+    return code ? *code : reportOutcome(common, prepared, outcome);
 }
 
 std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &outcome, const QString &command)

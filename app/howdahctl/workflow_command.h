@@ -36,6 +36,11 @@ int runWorkflowCommand(const Session &session, Workflow &workflow, const Workflo
 void tellForecast(const Prepared &prepared);
 /// Prints the summary and the details, or reports the error.
 int printSummary(const Prepared &prepared, const Outcome &outcome);
+/// As printSummary(); with JSON output, the result has the fields "done", "summary" and "details" instead.
+int reportOutcome(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome);
+/// reportUnfinished() or reportOutcome(), whichever applies. The JSON result is the same for both.
+int concludeSteps(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome,
+                  const QString &command);
 /// Reports a deployment whose steps failed or were stopped, and that running `command` again continues it. Returns the exit code; absent
 /// if every step succeeded or none ran.
 [[nodiscard]] std::optional<int> reportUnfinished(const Prepared &prepared, const Outcome &outcome,

@@ -4,6 +4,8 @@
 #include <QFile>
 #include <QRegularExpression>
 
+#include <map>
+
 namespace howdah {
 
 namespace {
@@ -47,6 +49,32 @@ QString manualTitle(const QString &page)
 {
     const QString text = QLatin1Char('\n') + manualText(page);
     return text.section(QLatin1String("\n# "), 1, 1).section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('`'));
+}
+
+std::vector<ManualSection> searchManual(const QStringList &words)
+{
+    static const QRegularExpression heading(QStringLiteral(R"(\n(?=##+ ))"));
+    constexpr qsizetype headingWeight = 20;
+    std::multimap<qsizetype, ManualSection, std::greater<>> found;
+    for (const QString &page : manualPages()) {
+        for (const QString &section : manualText(page).split(heading)) {
+            const QString title = section.section(u'\n', 0, 0).section(u' ', 1).remove(u'`');
+            qsizetype score = 0;
+            bool hasAll = !words.isEmpty();
+            for (const QString &word : words) {
+                hasAll = hasAll && section.contains(word, Qt::CaseInsensitive);
+                score +=
+                    section.count(word, Qt::CaseInsensitive) + headingWeight * title.count(word, Qt::CaseInsensitive);
+            }
+            if (hasAll)
+                found.emplace(score, ManualSection{page, title});
+        }
+    }
+    std::vector<ManualSection> sections;
+    sections.reserve(found.size());
+    for (const auto &[score, section] : found)
+        sections.push_back(section);
+    return sections;
 }
 
 } // namespace howdah

@@ -39,6 +39,9 @@ std::vector<Finding> validate(const Project &project)
         check(project, findings);
     rules::checkPooler(project, findings);
     std::vector<Finding> found = findings.take();
+    if (project.isForeign()) // it is never deployed, and the project describes only a part of it
+        std::erase_if(
+            found, [](const Finding &one) { return one.severity != Severity::Problem || one.rule == u"etcd-voters"; });
     std::stable_sort(found.begin(), found.end(), [](const Finding &a, const Finding &b) {
         return std::pair(a.severity, sectionOf(a)) < std::pair(b.severity, sectionOf(b));
     });

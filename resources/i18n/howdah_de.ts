@@ -3823,10 +3823,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>die Antwort ist kein gültiges HTTP</translation>
     </message>
     <message>
-        <source>etcd did not respond on this host. Add the etcd members on the Hosts page.</source>
-        <translation>etcd hat auf diesem Host nicht geantwortet. Fügen Sie die etcd-Mitglieder auf der Seite „Hosts“ hinzu.</translation>
-    </message>
-    <message>
         <source>Patroni is not responding on port %1 of %2.</source>
         <translation>Patroni antwortet nicht auf Port %1 von %2.</translation>
     </message>
@@ -3865,10 +3861,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>No load balancers were found in the Patroni configuration. Add them on the Hosts page.</source>
         <translation>In der Patroni-Konfiguration wurden keine Load-Balancer gefunden. Fügen Sie sie auf der Seite „Hosts“ hinzu.</translation>
-    </message>
-    <message>
-        <source>No backup configuration was found. If the cluster has backups, configure them on the Backups page.</source>
-        <translation>Es wurde keine Backup-Konfiguration gefunden. Wenn der Cluster Backups hat, konfigurieren Sie sie auf der Seite „Backups“.</translation>
     </message>
     <message>
         <source>Could not parse the result of the pg_stat_activity query</source>
@@ -4573,6 +4565,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Check the data, or correct backup.test.sql and deploy, then run the restore test again.</source>
         <translation>Prüfen Sie die Daten, oder korrigieren Sie backup.test.sql und stellen Sie bereit, und wiederholen Sie dann den Wiederherstellungstest.</translation>
+    </message>
+    <message>
+        <source>etcd is not monitored: it does not run on this host, or requires credentials that Howdah does not have. Patroni still reports whether it can reach etcd.</source>
+        <translation>etcd wird nicht überwacht: Es läuft nicht auf diesem Host oder verlangt Zugangsdaten, die Howdah nicht hat. Patroni meldet weiterhin, ob es etcd erreicht.</translation>
+    </message>
+    <message>
+        <source>No pgBackRest stanza named %1 was found. If the cluster has backups, configure them on the Backups page.</source>
+        <translation>Es wurde keine pgBackRest-Stanza namens %1 gefunden. Falls der Cluster Backups hat, richten Sie sie auf der Seite „Backups“ ein.</translation>
+    </message>
+    <message>
+        <source>The backups are on the repository host %1. Howdah lists them, but takes none: run pgBackRest on that host.</source>
+        <translation>Die Backups liegen auf dem Repository-Host %1. Howdah listet sie auf, erstellt aber keine: Führen Sie pgBackRest auf diesem Host aus.</translation>
     </message>
 </context>
 <context>
@@ -7687,6 +7691,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Downtime is the longest interval between two commits of the test client. The Operations section shows how each drill ended.</source>
         <translation>Die Ausfallzeit ist der längste Abstand zwischen zwei Commits des Test-Clients. Der Abschnitt „Vorgänge“ zeigt, wie jede Failover-Übung endete.</translation>
+    </message>
+    <message>
+        <source>could not write the support bundle %1: %2</source>
+        <translation>Das Support-Paket %1 konnte nicht geschrieben werden: %2</translation>
+    </message>
+    <message>
+        <source>Choose another location, and check that tar and gzip are installed.</source>
+        <translation>Wählen Sie einen anderen Ort, und prüfen Sie, ob tar und gzip installiert sind.</translation>
+    </message>
+    <message>
+        <source>%1 is not writable</source>
+        <translation>%1 ist nicht beschreibbar</translation>
+    </message>
+    <message>
+        <source>tar failed</source>
+        <translation>tar ist fehlgeschlagen</translation>
     </message>
 </context>
 <context>
@@ -11247,6 +11267,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>First resolve this: %1</source>
         <translation>Beheben Sie zuerst dies: %1</translation>
+    </message>
+    <message>
+        <source>Resolve this with the tool that deployed the cluster.</source>
+        <translation>Beheben Sie dies mit dem Werkzeug, das den Cluster bereitgestellt hat.</translation>
     </message>
 </context>
 <context>
@@ -16317,10 +16341,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>doppelter Schlüssel „%1“</translation>
     </message>
     <message>
-        <source>Remove one of the duplicate keys.</source>
-        <translation>Entfernen Sie einen der doppelten Schlüssel.</translation>
-    </message>
-    <message>
         <source>the line is indented with a tab</source>
         <translation>die Zeile ist mit einem Tabulator eingerückt</translation>
     </message>
@@ -16451,6 +16471,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>correct the path in %1, or put the file at that path</source>
         <translation>korrigieren Sie den Pfad in %1 oder legen Sie die Datei unter diesem Pfad ab</translation>
+    </message>
+    <message>
+        <source>Did you mean &quot;%1&quot;? Check the indentation of the line.</source>
+        <translation>Meinten Sie „%1“? Prüfen Sie die Einrückung der Zeile.</translation>
+    </message>
+    <message>
+        <source>Merge the two into one, or remove one of them.</source>
+        <translation>Führen Sie beide zusammen, oder entfernen Sie einen der beiden.</translation>
     </message>
 </context>
 <context>
@@ -25197,6 +25225,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Give a host the role haproxy, or turn off pooler.enabled.</source>
         <translation>Geben Sie einem Host die Rolle haproxy, oder schalten Sie pooler.enabled aus.</translation>
     </message>
+    <message>
+        <source>&quot;%1&quot; allows connections from every address</source>
+        <translation>„%1“ erlaubt Verbindungen von jeder Adresse</translation>
+    </message>
+    <message>
+        <source>Name the networks of the clients instead.</source>
+        <translation>Geben Sie stattdessen die Netze der Clients an.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -31684,6 +31720,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Charts</source>
         <translation>Diagramme</translation>
     </message>
+    <message>
+        <source>Support &amp;bundle…</source>
+        <translation>Support-Pa&amp;ket…</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -32833,6 +32873,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Status</source>
         <translation>Status</translation>
+    </message>
+    <message>
+        <source>set by ALTER SYSTEM</source>
+        <translation>mit ALTER SYSTEM gesetzt</translation>
     </message>
 </context>
 <context>
@@ -37019,6 +37063,49 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Steps</source>
         <translation>Schritte</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::SupportBundleDialog</name>
+    <message>
+        <source>&amp;Keep the text of SQL statements in the logs</source>
+        <translation>&amp;Text von SQL-Anweisungen in den Logs behalten</translation>
+    </message>
+    <message>
+        <source>Support bundle</source>
+        <translation>Support-Paket</translation>
+    </message>
+    <message>
+        <source>Contents</source>
+        <translation>Inhalt</translation>
+    </message>
+    <message>
+        <source>The saved files are listed here.</source>
+        <translation>Die gespeicherten Dateien werden hier aufgelistet.</translation>
+    </message>
+    <message>
+        <source>Close</source>
+        <translation>Schließen</translation>
+    </message>
+    <message>
+        <source>&amp;Save…</source>
+        <translation>&amp;Speichern…</translation>
+    </message>
+    <message>
+        <source>An archive of the status, versions, configuration, recent logs and last runs. It has host names and addresses, but no secrets. Nothing is sent.</source>
+        <translation>Ein Archiv mit Status, Versionen, Konfiguration, aktuellen Logs und den letzten Läufen. Es enthält Hostnamen und Adressen, aber keine Secrets. Nichts wird gesendet.</translation>
+    </message>
+    <message>
+        <source>Querying the hosts…</source>
+        <translation>Die Hosts werden abgefragt…</translation>
+    </message>
+    <message>
+        <source>Saved %1</source>
+        <translation>%1 gespeichert</translation>
+    </message>
+    <message>
+        <source>Missing: %1</source>
+        <translation>Fehlt: %1</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "app/howdahctl/commands/adopt_commands.h"
 
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
@@ -35,6 +36,7 @@ AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions 
                    "SSH user (default: from ~/.ssh/config, which also supplies the port and jump host)");
     arguments.text(reading, "--key", wish_.ssh.key, "SSH private key", fileKind);
     arguments.login(reading, common);
+    Arguments::jsonFlag(reading, common);
     reading->footer(
         "Then run check, plan and deploy as usual. The deployment renames the data directory during a single "
         "restart.\nExit codes: 0 the server can be adopted, 3 a host is unreachable, 4 there are blockers.");
@@ -42,7 +44,7 @@ AdoptCommands::AdoptCommands(CLI::App &app, Arguments &arguments, CommonOptions 
 
     CLI::App *back =
         app.add_subcommand("give-back", "Undo an adoption: run the original servers again, with all current data");
-    arguments.common(back, common);
+    arguments.commonWithOutput(back, common);
     back->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     arguments.workflow(back, common);
     back->callback([this, &code] { code = giveBack(); });
@@ -59,7 +61,7 @@ int AdoptCommands::adopt() const
     if (!found)
         return report(found.error());
     for (const QString &note : found->notes)
-        print(QStringLiteral("- ") + note);
+        printDetail(common_, QStringLiteral("- ") + note);
     for (const Error &obstacle : found->obstacles)
         (void)report(obstacle);
     if (!found->obstacles.empty())
@@ -69,12 +71,15 @@ int AdoptCommands::adopt() const
             tell(describe(finding));
     }
     if (output_.isEmpty()) {
-        print(QStringLiteral("The server can be adopted. Use -o FILE to write the project. Nothing was changed."));
+        printDetail(common_, QStringLiteral(
+                                 "The server can be adopted. Use -o FILE to write the project. Nothing was changed."));
         return Success;
     }
     if (const Result<> saved = saveProject(found->project, output_); !saved)
         return report(saved.error());
-    print(QStringLiteral("Wrote %1. No host was changed. Review the file, then run: howdahctl check %1").arg(output_));
+    printDetail(
+        common_,
+        QStringLiteral("Wrote %1. No host was changed. Review the file, then run: howdahctl check %1").arg(output_));
     return Success;
 }
 
@@ -85,12 +90,11 @@ int AdoptCommands::giveBack() const
         return report(session.error());
     const auto preview = [](const Prepared &prepared) {
         if (!prepared.plan.isEmpty())
-            tell(planText(prepared.plan, false).trimmed());
+            tell(planText(prepared.plan).trimmed());
         return prepared.plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
     };
-    const auto conclude = [](const Prepared &prepared, const Outcome &outcome) {
-        const std::optional<int> code = reportUnfinished(prepared, outcome, QStringLiteral("give-back"));
-        return code ? *code : printSummary(prepared, outcome);
+    const auto conclude = [this](const Prepared &prepared, const Outcome &outcome) {
+        return concludeSteps(common_, prepared, outcome, QStringLiteral("give-back"));
     };
     GiveBackWorkflow workflow;
     return runWorkflowCommand(*session, workflow, {preview, conclude});

@@ -1,5 +1,6 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/secrets_at_hand.h"
 #include "app/howdahctl/terminal/console.h"
 
@@ -34,7 +35,16 @@ Result<Database> databaseOf(const Project &project, const QString &name)
                                 : QStringLiteral("available databases: %1").arg(known.join(QStringLiteral(", "))));
 }
 
-int printWithPassword(const Project &project, ConnectionForm form, const ConnectionWish &wish, const Secrets &secrets)
+void printConnection(const CommonOptions &common, const QString &text)
+{
+    if (common.json)
+        setJsonResult({{QStringLiteral("connection"), text}});
+    else
+        print(text);
+}
+
+int printWithPassword(const CommonOptions &common, const Project &project, ConnectionForm form,
+                      const ConnectionWish &wish, const Secrets &secrets)
 {
     const Secret password = secrets.value(passwordSecretOf(project, wish));
     if (password.isEmpty())
@@ -48,7 +58,7 @@ int printWithPassword(const Project &project, ConnectionForm form, const Connect
                        QStringLiteral("other users could see a password in the arguments of psql"),
                        QStringLiteral("add --for uri"),
                        {}});
-    print(QString::fromUtf8(whole->reveal()));
+    printConnection(common, QString::fromUtf8(whole->reveal()));
     return Success;
 }
 
@@ -97,8 +107,8 @@ int runConnect(const CommonOptions &common, const ConnectOptions &options)
                             "a user of their own in postgres.users, and name it with --user.")
                  .arg(database->name));
     if (options.withPassword)
-        return secrets ? printWithPassword(*project, *form, wish, *secrets) : report(secrets.error());
-    print(text);
+        return secrets ? printWithPassword(common, *project, *form, wish, *secrets) : report(secrets.error());
+    printConnection(common, text);
     return Success;
 }
 

@@ -70,7 +70,7 @@ int concludeDeployment(const CommonOptions &common, const Prepared &prepared, co
         return Success;
     Error error = *outcome.error;
     if (result.left && !result.left->isEmpty())
-        error.evidence = planText(*result.left, false);
+        error.evidence = planText(*result.left);
     return report(error);
 }
 
@@ -84,7 +84,7 @@ std::optional<int> previewDeployment(const CommonOptions &common, const Prepared
     if (plan.isEmpty())
         printText(common, QStringLiteral("Nothing to do: all hosts match the project. Nothing was changed."));
     else if (!common.assumeYes || !plan.blocked.empty())
-        tell(deploymentText(prepared.project, prepared.facts, plan, false).trimmed());
+        tell(deploymentText(prepared.project, prepared.facts, plan).trimmed());
     else if (const QString notes = notesText(plan); !notes.isEmpty())
         tell(notes.trimmed());
     // Last, so that a long plan does not separate them from the question.
@@ -103,10 +103,10 @@ std::optional<int> previewUpdate(const CommonOptions &common, const Prepared &pr
         return Success;
     }
     if (common.onlyCheck && plan.blocked.empty()) {
-        printText(common, planText(plan, false).trimmed());
+        printText(common, planText(plan).trimmed());
         return Pending;
     }
-    tell((QStringList{planText(plan, false).trimmed()} + prepared.forecast.effects).join(QLatin1Char('\n')));
+    tell((QStringList{planText(plan).trimmed()} + prepared.forecast.effects).join(QLatin1Char('\n')));
     return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
 }
 

@@ -1,5 +1,6 @@
 #include "app/howdahctl/command_line.h"
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
 
@@ -10,6 +11,7 @@
 
 #include <QFile>
 #include <QFileInfo>
+#include <QJsonArray>
 
 namespace howdah::ctl {
 
@@ -39,6 +41,36 @@ void tellImported(const ImportedProject &imported, const QString &secretsFile)
         tell(describe(finding));
 }
 
+/// A comment that begins with a key is an example, and stands where it is valid without the "# ".
+QByteArray withExamples(QByteArray text)
+{
+    const auto before = [&text](const QByteArray &line, const QByteArray &comment) {
+        text.replace('\n' + line, '\n' + comment + line);
+    };
+    const auto after = [&text](const QByteArray &line, const QByteArray &comment) {
+        text.replace(line, line + comment);
+    };
+    before("ssh:\n",
+           "# The user needs sudo on every host. Without a key, Howdah uses ~/.ssh/config and the SSH agent.\n");
+    after("  user: admin\n", "  # key: ~/.ssh/id_ed25519\n");
+    before("hosts:\n",
+           "# Three etcd members tolerate the loss of one. A member's devices are needed only with \"disks\" below.\n");
+    after("    roles: [postgres, etcd]\n", "    # devices: {/data1: /dev/disk/by-id/nvme-EXAMPLE}\n");
+    before("packages:\n", "# To store the data on a disk of its own, set this key, each member's devices, and "
+                          "postgres.data_parent before\n"
+                          "# the first deployment. Howdah formats the disks.\n"
+                          "# disks: {mode: format, filesystem: xfs, mount_points: [/data1]}\n\n");
+    after("\npostgres:\n", "  # data_parent: /data1\n");
+    before("  client_networks:",
+           "  # The networks of your applications, and of your computer if you run psql there.\n");
+    before("backup:\n", "# For backups to S3, change the type to s3 and set the key s3. Howdah asks for the access "
+                        "keys, and stores them\n"
+                        "# outside this file. Other providers may also need port, uri_style and ca_file in s3.\n");
+    after("  type: none\n",
+          "  # s3: {bucket: prod-backups, endpoint: s3.eu-central-1.amazonaws.com, region: eu-central-1}\n");
+    return "# A Howdah project. \"howdahctl manual project-file\" describes every key.\n" + text;
+}
+
 } // namespace
 
 Result<> requireAbsent(const QString &fileName)
@@ -49,7 +81,7 @@ Result<> requireAbsent(const QString &fileName)
                 QStringLiteral("choose another name, or move the existing file"));
 }
 
-int runImport(const ImportOptions &options)
+int runImport(const CommonOptions &common, const ImportOptions &options)
 {
     for (const QString &file : {options.output, options.secretsFile}) {
         if (Result<> absent = requireAbsent(file); !absent)
@@ -70,8 +102,9 @@ int runImport(const ImportOptions &options)
         return report(saved.error());
     }
     tellImported(*imported, options.secretsFile);
-    print(QStringLiteral("%1: cluster %3 with %2 hosts")
-              .arg(options.output, QString::number(project.hosts.size()), project.cluster));
+    addJsonField(QStringLiteral("notes"), QJsonArray::fromStringList(imported->notes));
+    printDetail(common, QStringLiteral("%1: cluster %3 with %2 hosts")
+                            .arg(options.output, QString::number(project.hosts.size()), project.cluster));
     return Success;
 }
 
@@ -97,7 +130,7 @@ int runNew(const QString &output, const QString &preset)
     project.hosts.push_back(balancer);
     project.postgres.clientNetworks << QStringLiteral("192.0.2.0/24");
     project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), project.postgres.extensions});
-    if (Result<> saved = saveProject(project, output); !saved)
+    if (Result<> saved = saveProjectText(withExamples(formatProject(project)), output); !saved)
         return report(saved.error());
     print(QStringLiteral("Created %1. Enter your hosts and their SSH user, then run: howdahctl check %1").arg(output));
     return Success;

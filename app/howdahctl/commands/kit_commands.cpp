@@ -31,10 +31,7 @@ void addKitOptions(CLI::App *command, Arguments &arguments, CommonOptions &commo
                    "Secrets file to use instead of the keychain (JSON with mode 0600, or encrypted by the desktop app)",
                    fileKind);
     command->add_flag("--no-input", common.noInput, "Never prompt; fail if input is required");
-    command
-        ->add_option_function<std::string>(
-            "-o,--output", [&common](const std::string &form) { common.json = form == "json"; }, "Output format")
-        ->check(CLI::IsMember({"text", "json"}));
+    Arguments::output(command, common);
 }
 
 QString withSecretsOption(const CommonOptions &common, const QString &command)

@@ -19,6 +19,26 @@ int listManualPages()
     return Success;
 }
 
+/// False: no section has these words.
+bool printSections(const QString &words)
+{
+    constexpr std::size_t limit = 20;
+    const std::vector<ManualSection> sections = searchManual(words.split(u' ', Qt::SkipEmptyParts));
+    for (std::size_t i = 0; i < std::min(sections.size(), limit); ++i)
+        print(sections[i].page.leftJustified(22) + sections[i].heading);
+    if (sections.size() > limit)
+        tell(QStringLiteral("%1 more sections match. Add a word to narrow the search.").arg(sections.size() - limit));
+    return !sections.empty();
+}
+
+int searchPages(const QString &words)
+{
+    if (printSections(words))
+        return Success;
+    tell(QStringLiteral("howdahctl: no section of the manual contains \"%1\"").arg(words));
+    return Failed;
+}
+
 /// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-data-is-lost".
 int printManualPage(const QString &link)
 {
@@ -28,6 +48,8 @@ int printManualPage(const QString &link)
             print(line);
         return Success;
     }
+    if (page == link && printSections(link))
+        return Success;
     const QString near = nearestWord(page, manualPages());
     return report({ErrorKind::Usage,
                    QStringLiteral("the manual has no page \"%1\"").arg(link),
@@ -41,10 +63,15 @@ int printManualPage(const QString &link)
 void addManualCommand(CLI::App &app, Arguments &arguments, int &code)
 {
     const auto page = std::make_shared<QString>();
-    CLI::App *command = app.add_subcommand("manual", "List the pages of the manual, or print one");
+    CLI::App *command = app.add_subcommand("manual", "List the pages of the manual, print one, or search them");
     arguments.text(command, "page", *page, "Page to print, such as troubleshooting or recovery.md", pageKind);
-    command->footer("The pages are Markdown. To follow a link, pass its target as the page.");
-    command->callback([page, &code] { code = page->isEmpty() ? listManualPages() : printManualPage(*page); });
+    const auto words = std::make_shared<QString>();
+    arguments.text(command, "--search", *words, "List the sections that contain all of these words")->excludes("page");
+    command->footer("The pages are Markdown. To follow a link, pass its target as the page. A word that names no page "
+                    "is searched for.");
+    command->callback([page, words, &code] {
+        code = !words->isEmpty() ? searchPages(*words) : page->isEmpty() ? listManualPages() : printManualPage(*page);
+    });
 }
 
 } // namespace howdah::ctl

@@ -57,10 +57,7 @@ MonitoringCommands::MonitoringCommands(CLI::App &app, Arguments &arguments, Comm
                    "Secrets file to use instead of the keychain (JSON with mode 0600, or encrypted by the desktop app)",
                    fileKind);
     command->add_flag("--no-input", common.noInput, "Never prompt; fail if input is required");
-    command
-        ->add_option_function<std::string>(
-            "-o,--output", [&common](const std::string &form) { common.json = form == "json"; }, "Output format")
-        ->check(CLI::IsMember({"text", "json"}));
+    Arguments::output(command, common);
     command->footer("Contacts no host, and writes no secret. Replaces the files of an earlier export, but no other "
                     "file.\nExport again after you change the hosts, ports, schedules or the CA.");
     command->callback([this, &common, &code] { code = runMonitoringExport(common, directory_); });

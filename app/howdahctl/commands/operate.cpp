@@ -45,7 +45,7 @@ std::optional<int> previewOperation(const Prepared &prepared)
         return report(prepared.plan.blocked.front());
     tellForecast(prepared);
     if (prepared.plan.steps.size() > 1)
-        tell(planText(prepared.plan, false).trimmed());
+        tell(planText(prepared.plan).trimmed());
     return std::nullopt;
 }
 
@@ -151,8 +151,9 @@ int makeBackup(const CommonOptions &common, const QString &type, int repository)
     if (!session)
         return report(session.error());
     BackupWorkflow workflow(type, repository);
-    return runWorkflowCommand(*session, workflow,
-                              {.preview = previewOperation, .conclude = printSummary, .asks = false});
+    return runWorkflowCommand(
+        *session, workflow,
+        {.preview = previewOperation, .conclude = std::bind_front(reportOutcome, common), .asks = false});
 }
 
 int showLogs(const CommonOptions &common, const QString &host, const QString &source, int lines, bool follow)

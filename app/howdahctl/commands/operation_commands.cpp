@@ -104,8 +104,10 @@ void OperationCommands::run(const Operation &operation)
 void OperationCommands::addLeadership()
 {
     CLI::App *switchover = add("switchover", "Planned switchover: make a replica the leader without data loss");
-    arguments_.text(switchover, "--candidate", given_.candidate, "Replica to promote (default: the best candidate)",
+    arguments_.text(switchover, "member", given_.candidate, "Replica to promote (default: the best candidate)",
                     memberKind);
+    arguments_.text(switchover, "--candidate", given_.candidate, "The same as the argument member", memberKind)
+        ->excludes("member");
     arguments_.text(switchover, "--at", given_.at, "Schedule the operation for this time (ISO 8601 with time zone)",
                     timeKind);
     switchover->add_flag("--cancel", given_.cancel, "Cancel the scheduled operation");
@@ -122,10 +124,16 @@ void OperationCommands::addLeadership()
     });
 
     CLI::App *failover = add("failover", "Manual failover: promote a replica when the leader is lost (may lose data)");
-    arguments_.text(failover, "candidate", given_.candidate, "Member to promote", memberKind)->required();
+    CLI::Option *candidate = arguments_.text(failover, "candidate", given_.candidate, "Member to promote", memberKind);
+    arguments_.text(failover, "--candidate", given_.candidate, "The same as the argument candidate", memberKind)
+        ->excludes(candidate);
     arguments_.text(failover, "--confirm", common_.confirm, "Cluster name, to confirm possible data loss", clusterKind);
     arguments_.workflow(failover, common_);
-    failover->callback([this] { run(Failover{given_.candidate}); });
+    failover->callback([this] {
+        if (given_.candidate.isEmpty())
+            throw CLI::RequiredError("candidate");
+        run(Failover{given_.candidate});
+    });
     addDrillCommand(app_, arguments_, common_, code_);
 }
 
@@ -169,7 +177,7 @@ void OperationCommands::addMembers()
     CLI::App *reinit = add("reinit", "Reinitialize a replica");
     arguments_.text(reinit, "member", given_.member, "Member name", memberKind)->required();
     agreeing(reinit);
-    reinit->add_flag("--overwrite", given_.overwrite,
+    reinit->add_flag("--overwrite,--delete-data", given_.overwrite,
                      "Overwrite the old data directory, which is faster and needs no extra disk space (default: rename "
                      "and keep it)");
     reinit->add_flag("--from-leader", given_.fromLeader,
@@ -239,8 +247,7 @@ void OperationCommands::addServices()
 
 void OperationCommands::addRecords()
 {
-    CLI::App *backup = app_.add_subcommand("backup", "Take a backup now and wait for it to finish");
-    arguments_.common(backup, common_);
+    CLI::App *backup = add("backup", "Take a backup now and wait for it to finish");
     agreeing(backup); // to nothing: it is how every other operation is called in a script
     arguments_.text(backup, "--type", given_.backupType, "Backup type: full, diff or incr (default: full)")
         ->check(CLI::IsMember({"full", "diff", "incr"}));
@@ -253,7 +260,10 @@ void OperationCommands::addRecords()
     CLI::App *logs = app_.add_subcommand("logs", "Show the log of a service on a host");
     arguments_.common(logs, common_);
     arguments_.text(logs, "host", given_.member, "Host name", hostKind)->required();
-    arguments_.text(logs, "--of", given_.source, "Service (default: patroni)")->check(CLI::IsMember(serviceNames()));
+    arguments_.text(logs, "service", given_.source, "Service (default: patroni)")->check(CLI::IsMember(serviceNames()));
+    arguments_.text(logs, "--of", given_.source, "The same as the argument service")
+        ->check(CLI::IsMember(serviceNames()))
+        ->excludes("service");
     logs->add_option("-n,--lines", given_.lines, "Number of most recent lines to show (default: 200)")
         ->check(CLI::Range(1, 100000));
     logs->add_flag("-f,--follow", given_.follow, "Follow the log until Ctrl-C");
@@ -267,12 +277,12 @@ void OperationCommands::addRecords()
                                  ->add_flag("--revisions", given_.listsRevisions,
                                             "Show only the deployments; works while the cluster is down")
                                  ->excludes(losses);
-    CLI::Option *incidents =
-        history->add_flag("--incidents")->description("Show only the failovers, outages and restarts of the last 30 days")
-            ->excludes(losses, revisions);
-    CLI::Option *acknowledge =
-        history->add_flag("--acknowledge")->description("Stop showing the lost transactions in status and Monitor")
-            ->excludes(losses, revisions, incidents);
+    CLI::Option *incidents = history->add_flag("--incidents")
+                                 ->description("Show only the failovers, outages and restarts of the last 30 days")
+                                 ->excludes(losses, revisions);
+    CLI::Option *acknowledge = history->add_flag("--acknowledge")
+                                   ->description("Stop showing the lost transactions in status and Monitor")
+                                   ->excludes(losses, revisions, incidents);
     history->footer("With -o json, prints the timelines, or what the option selects.");
     history->callback([this, incidents, acknowledge] {
         code_ = *acknowledge            ? acknowledgeLosses(common_)

@@ -28,10 +28,11 @@ int runPlan(const CommonOptions &common, const PlanOptions &options)
     lookIntoDisksToWipe(session->project(), *found, session->stop());
     Plan wanted = plan(session->project(), found->facts, *inputs);
     tryPlan(wanted, found->transports, Redactor(inputs->secrets), session->stop());
+    const PlanDetail detail = common.full ? PlanDetail::Full : options.diff ? PlanDetail::Commands : PlanDetail::Steps;
     if (common.json)
         setJsonResult(deploymentJson(session->project(), found->facts, wanted), QJsonDocument::Indented);
     else
-        print((deploymentText(session->project(), found->facts, wanted, options.diff)
+        print((deploymentText(session->project(), found->facts, wanted, detail)
                + settingsText(settingsSeen(found->facts)))
                   .trimmed());
     if (!wanted.blocked.empty()) {

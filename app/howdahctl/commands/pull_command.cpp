@@ -1,6 +1,7 @@
 #include "app/howdahctl/commands/pull_command.h"
 
 #include "app/howdahctl/exit_code.h"
+#include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/secrets_at_hand.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
@@ -40,10 +41,10 @@ Result<QStringList> storePulledSecrets(const Pulled &pulled, SecretStore &store)
     return lines;
 }
 
-void printPullNotes(const Pulled &pulled, const QStringList &aboutSecrets)
+void printPullNotes(const CommonOptions &common, const Pulled &pulled, const QStringList &aboutSecrets)
 {
     for (const QString &line : pulled.notes + aboutSecrets)
-        print(line);
+        printDetail(common, line);
 }
 
 /// Saving drops comments, so the file as it was is kept.
@@ -65,7 +66,7 @@ PullCommand::PullCommand(CLI::App &app, Arguments &arguments, CommonOptions &com
 {
     CLI::App *pull = app.add_subcommand(
         "pull", "Merge other users' deployments into a project, or recreate it from the hosts (changes no host)");
-    arguments.common(pull, common);
+    arguments.commonWithOutput(pull, common);
     pull->add_flag("--with-secrets", source_.withSecrets, "Also store the secrets that the hosts hold");
     CLI::Option *from = arguments.text(pull, "--from", source_.member.address,
                                        "Create the project file from this PostgreSQL host", "ADDRESS");
@@ -108,7 +109,8 @@ int PullCommand::create() const
         !same)
         return report(same.error());
     const Result<QStringList> aboutSecrets =
-        source.withSecrets
+        project.isForeign() ? QStringList()
+        : source.withSecrets
             ? storePulledSecrets(*pulled, *store)
             : QStringList{QStringLiteral("The secrets were not read. To deploy or switch over, get them with "
                                          "howdahctl pull %1 --with-secrets.")
@@ -119,11 +121,18 @@ int PullCommand::create() const
         return report(saved.error());
     rememberRevision(project.id, file, pulled->baseRevision());
     markAsServed(project.id);
-    printPullNotes(*pulled, *aboutSecrets);
+    addJsonField(QStringLiteral("changed"), true);
+    printPullNotes(common_, *pulled, *aboutSecrets);
     if (!pulled->possibleBalancers.isEmpty())
-        print(QStringLiteral("If any of these addresses is a load balancer, add it as a host with the role haproxy: %1")
-                  .arg(pulled->possibleBalancers.join(QStringLiteral(", "))));
-    print(QStringLiteral("Wrote %1. No host was changed. Compare it with the hosts: howdahctl plan %1").arg(file));
+        printDetail(
+            common_,
+            QStringLiteral("If any of these addresses is a load balancer, add it as a host with the role haproxy: %1")
+                .arg(pulled->possibleBalancers.join(QStringLiteral(", "))));
+    printDetail(common_,
+                (project.isForeign()
+                     ? QStringLiteral("Wrote %1. No host was changed. Show the cluster: howdahctl status %1")
+                     : QStringLiteral("Wrote %1. No host was changed. Compare it with the hosts: howdahctl plan %1"))
+                    .arg(file));
     return Success;
 }
 
@@ -148,22 +157,26 @@ int PullCommand::merge() const
         source_.withSecrets ? storePulledSecrets(*pulled, *session->secrets()) : QStringList();
     if (!aboutSecrets)
         return report(aboutSecrets.error());
+    addJsonField(QStringLiteral("done"), true);
+    addJsonField(QStringLiteral("changed"), pulled->project != project);
     if (pulled->project != project) {
         const Result<QString> previous = keepPreviousFile(file);
         if (const Result<> saved = previous ? saveProject(pulled->project, file) : fail(previous.error()); !saved)
             return report(saved.error());
-        print(QStringLiteral("Updated %1. The previous file is %2.").arg(file, previous.value_or(QString())));
+        printDetail(common_,
+                    QStringLiteral("Updated %1. The previous file is %2.").arg(file, previous.value_or(QString())));
     } else if (pulled->record && pulled->staleness.missed.empty()) {
-        print(QStringLiteral("%1 lacks no changes of other users. The cluster has %2.")
-                  .arg(file, revisionText(pulled->record->latest())));
+        printDetail(common_, QStringLiteral("%1 lacks no changes of other users. The cluster has %2.")
+                                 .arg(file, revisionText(pulled->record->latest())));
     }
     rememberRevision(project.id, file, pulled->baseRevision());
     if (const auto merged = pulled->staleness.of(MissedChange::Kind::Setting); !merged.empty())
-        print(QStringLiteral("Merged these changes:\n") + missedText(merged));
-    printPullNotes(*pulled, *aboutSecrets);
+        printDetail(common_, QStringLiteral("Merged these changes:\n") + missedText(merged));
+    printPullNotes(common_, *pulled, *aboutSecrets);
     const Staleness conflicts{{}, pulled->staleness.of(MissedChange::Kind::Conflict)};
     if (conflicts.missed.empty())
         return Success;
+    addJsonField(QStringLiteral("done"), false);
     Error error = staleFilesError(conflicts, project.cluster);
     error.what = QStringLiteral("you and another user changed the same settings; the project keeps your values");
     static_cast<void>(report(error));

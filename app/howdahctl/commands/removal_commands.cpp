@@ -26,25 +26,11 @@ std::optional<int> previewRemoval(const CommonOptions &common, const Prepared &p
     if (prepared.plan.isEmpty())
         return std::nullopt;
     if (!common.assumeYes && common.confirm.isEmpty())
-        tell(planText(prepared.plan, false).trimmed());
+        tell(planText(prepared.plan).trimmed());
     else if (const QString notes = notesText(prepared.plan); !notes.isEmpty())
         tell(notes.trimmed());
     tellForecast(prepared);
     return std::nullopt;
-}
-
-int concludeRemoval(const CommonOptions &common, const Prepared &prepared, const Outcome &outcome,
-                    const QString &command)
-{
-    if (common.json) {
-        const QJsonObject json{{QStringLiteral("done"), !outcome.error},
-                               {QStringLiteral("summary"), outcome.error ? outcome.error->what : outcome.summary},
-                               {QStringLiteral("details"), QJsonArray::fromStringList(outcome.details)}};
-        setJsonResult(json);
-    }
-    if (const std::optional<int> code = reportUnfinished(prepared, outcome, command))
-        return *code;
-    return common.json && !outcome.error ? Success : printSummary(prepared, outcome);
 }
 
 int runRemove(const CommonOptions &common, const RemovalOrder &order)
@@ -73,7 +59,7 @@ int runRemove(const CommonOptions &common, const RemovalOrder &order)
                 QStringLiteral("%1 was removed and the project file is updated. Run deploy to repeat the verification.")
                     .arg(order.host));
         }
-        return concludeRemoval(common, prepared, outcome, QStringLiteral("remove"));
+        return concludeSteps(common, prepared, outcome, QStringLiteral("remove"));
     };
     return runWorkflowCommand(*session, workflow,
                               {.preview = [&](const Prepared &prepared) { return previewRemoval(common, prepared); },
@@ -88,7 +74,7 @@ int runDecommission(const CommonOptions &common, bool skipsArchive, bool skipsLo
         return report(session.error());
     DecommissionWorkflow workflow(skipsArchive, skipsLostHosts);
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
-        return concludeRemoval(common, prepared, outcome, QStringLiteral("decommission"));
+        return concludeSteps(common, prepared, outcome, QStringLiteral("decommission"));
     };
     return runWorkflowCommand(
         *session, workflow,

@@ -162,7 +162,7 @@ SiteCommand::SiteCommand(CLI::App &app, Arguments &arguments, CommonOptions &com
         ->required();
     addPeerOptions(site, arguments, peer_);
     arguments.text(site, "--to", to_, "switch: the cluster that is to be the primary site", clusterKind);
-    site->add_flag("--overwrite", overwrites_, "rejoin: delete the site's data instead of keeping it");
+    site->add_flag("--overwrite,--delete-data", overwrites_, "rejoin: delete the site's data instead of keeping it");
     site->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation, unless data may be lost");
     arguments.text(site, "--confirm", common.confirm, "Cluster name, to confirm possible data loss", clusterKind);
     arguments.workflow(site, common);

@@ -19,7 +19,7 @@ int runVacuum(const CommonOptions &common, const VacuumOrder &order)
         return prepared.plan.blocked.empty() ? std::nullopt : std::optional(report(prepared.plan.blocked.front()));
     };
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) -> int {
-        return !common.json ? printSummary(prepared, outcome) : outcome.error ? report(*outcome.error) : Success;
+        return reportOutcome(common, prepared, outcome);
     };
     return runWorkflowCommand(*session, workflow, {.preview = preview, .conclude = conclude, .asks = false});
 }

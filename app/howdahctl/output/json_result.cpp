@@ -4,6 +4,8 @@
 #include "app/howdahctl/terminal/console.h"
 #include "core/run/journal/event_json.h"
 
+#include <QJsonArray>
+
 #include <optional>
 #include <utility>
 
@@ -14,6 +16,7 @@ namespace {
 struct JsonResult {
     QJsonObject result;
     QJsonObject added;
+    QStringList details;
     QJsonDocument::JsonFormat format = QJsonDocument::Compact;
     std::optional<Error> error;
 };
@@ -37,6 +40,14 @@ void addJsonField(const QString &name, const QJsonValue &value)
     pendingResult().added.insert(name, value);
 }
 
+void printDetail(const CommonOptions &common, const QString &line)
+{
+    if (common.json)
+        pendingResult().details << line;
+    else
+        print(line);
+}
+
 void setJsonError(const Error &error)
 {
     if (!pendingResult().error)
@@ -48,6 +59,10 @@ void printJsonResult(int exitCode)
     JsonResult pending = std::exchange(pendingResult(), {});
     for (auto field = pending.added.constBegin(); field != pending.added.constEnd(); ++field)
         pending.result.insert(field.key(), field.value());
+    if (!pending.details.isEmpty()) {
+        pending.result.insert(QStringLiteral("done"), exitCode == Success);
+        pending.result.insert(QStringLiteral("details"), QJsonArray::fromStringList(pending.details));
+    }
     if (pending.error && exitCode != Success) {
         pending.error->code = codeOf(*pending.error);
         pending.result.insert(QStringLiteral("error"), howdah::toJson(*pending.error));

@@ -1,6 +1,7 @@
 #include "app/howdahctl/output/plan_text.h"
 
 #include "core/plan/new_access/new_access.h"
+#include "core/tools/script_listing.h"
 
 #include <QJsonArray>
 #include <QSet>
@@ -39,12 +40,32 @@ QJsonArray notesJson(const std::vector<Note> &notes)
     return all;
 }
 
-QString commandText(const Command &command)
+/// What the text of a plan has shown so far.
+struct Shown {
+    PlanDetail detail;
+    QString host{};
+    QStringList scripts{};
+    QHash<QString, QString> diffs{}; ///< the host of each
+};
+
+QString commandText(const Command &command, Shown &shown)
 {
-    const QString full = command.fullText();
-    if (command.label().isEmpty() || command.label() == full)
-        return indented(full, QStringLiteral("      $ "));
-    return indented(command.label(), QStringLiteral("      $ ")) + indented(full, QStringLiteral("        | "));
+    const QString brief = briefText(command);
+    const QString text = QStringLiteral("      $ ") + indented(brief, QStringLiteral("        ")).mid(8);
+    if (shown.detail != PlanDetail::Full)
+        return text;
+    const QString full = textWithScriptNames(command, shown.scripts);
+    return full == brief ? text : text + indented(full, QStringLiteral("        | "));
+}
+
+QString diffText(const FileDiff &diff, Shown &shown)
+{
+    if (isProgramFile(diff.after) && shown.detail != PlanDetail::Full)
+        return QStringLiteral("      %1: a program of %2 lines\n").arg(diff.path).arg(diff.after.count(u'\n'));
+    if (const QString first = shown.diffs.value(diff.path + diff.unified); !first.isEmpty())
+        return QStringLiteral("      %1: as on %2\n").arg(diff.path, first);
+    shown.diffs.insert(diff.path + diff.unified, shown.host);
+    return QStringLiteral("      %1\n").arg(diff.path) + indented(diff.unified, QStringLiteral("        "));
 }
 
 QString waitText(const std::optional<Wait> &wait)
@@ -60,7 +81,7 @@ QJsonArray commandsJson(const std::vector<Command> &commands, QString (Command::
     return all;
 }
 
-QString changeText(const Change &change, bool withDiffs)
+QString changeText(const Change &change, Shown &shown)
 {
     QString text = QStringLiteral("    %1\n").arg(change.summary);
     for (const QString &restart : change.restarts)
@@ -73,13 +94,13 @@ QString changeText(const Change &change, bool withDiffs)
     }
     for (const Note &note : change.notes)
         text += noteText(note, QStringLiteral("      "));
-    if (!withDiffs)
+    if (shown.detail == PlanDetail::Steps)
         return text;
     for (const FileDiff &diff : change.diffs)
-        text += QStringLiteral("      %1\n").arg(diff.path) + indented(diff.unified, QStringLiteral("        "));
+        text += diffText(diff, shown);
     text += waitText(change.when);
     for (const Command &command : change.commands)
-        text += commandText(command);
+        text += commandText(command, shown);
     return text + waitText(change.until);
 }
 
@@ -141,7 +162,7 @@ QJsonObject summaryJson(const Project &project, const PlanSummary &summary)
 
 } // namespace
 
-QString planText(const Plan &plan, bool withDiffs)
+QString planText(const Plan &plan, PlanDetail detail)
 {
     if (plan.isEmpty())
         return QStringLiteral("Nothing to do: all hosts match the project.\n");
@@ -154,20 +175,23 @@ QString planText(const Plan &plan, bool withDiffs)
             text += QStringLiteral("         %1\n").arg(error.hint);
     }
     QSet<QString> hosts;
+    Shown shown{detail};
     for (const Step &step : plan.steps) {
         hosts.insert(step.host);
+        shown.host = step.host;
         text += QStringLiteral("%1  %2\n").arg(step.id, -24).arg(step.title);
         for (const Change &change : step.changes)
-            text += changeText(change, withDiffs);
-        if (withDiffs && !step.undo.empty())
-            text += changeText({QStringLiteral("If the run fails, undo this step:"), {}, step.undo, {}, {}}, true);
+            text += changeText(change, shown);
+        if (detail != PlanDetail::Steps && !step.undo.empty())
+            text += changeText({QStringLiteral("If the run fails, undo this step:"), {}, step.undo, {}, {}}, shown);
     }
     return text
            + QStringLiteral("%1 %2 on %3 %4.\n")
                  .arg(plan.steps.size())
                  .arg(QLatin1String(plan.steps.size() == 1 ? "step" : "steps"))
                  .arg(hosts.size())
-                 .arg(QLatin1String(hosts.size() == 1 ? "host" : "hosts"));
+                 .arg(QLatin1String(hosts.size() == 1 ? "host" : "hosts"))
+           + scriptListing(shown.scripts);
 }
 
 QString notesText(const Plan &plan)
@@ -225,9 +249,9 @@ QJsonObject planJson(const Plan &plan)
     return QJsonObject{{QStringLiteral("steps"), steps}, {QStringLiteral("blocked"), blocked}};
 }
 
-QString deploymentText(const Project &project, const ClusterFacts &facts, const Plan &plan, bool withDiffs)
+QString deploymentText(const Project &project, const ClusterFacts &facts, const Plan &plan, PlanDetail detail)
 {
-    return summaryText(summarizePlan(project, facts, plan)) + QLatin1Char('\n') + planText(plan, withDiffs);
+    return summaryText(summarizePlan(project, facts, plan)) + QLatin1Char('\n') + planText(plan, detail);
 }
 
 QJsonObject deploymentJson(const Project &project, const ClusterFacts &facts, const Plan &plan)

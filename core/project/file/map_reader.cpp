@@ -35,6 +35,21 @@ QString secretHint()
 
 } // namespace
 
+QString ReadFaults::properPlaceOf(const QString &path) const
+{
+    const QString parent = path.section(u'.', 0, -2);
+    const QString key = path.section(u'.', -1);
+    QStringList found;
+    for (const QString &known : keys_) {
+        const QString knownParent = known.section(u'.', 0, -2);
+        const bool isOneLevelAway =
+            knownParent.section(u'.', 0, -2) == parent || parent.section(u'.', 0, -2) == knownParent;
+        if (isOneLevelAway && known.section(u'.', -1) == key)
+            found << known;
+    }
+    return found.size() == 1 ? found.first() : QString();
+}
+
 void ReadFaults::add(Severity severity, const char *rule, const QString &field, YamlPosition position,
                      const QString &what, const QString &hint)
 {
@@ -207,11 +222,13 @@ void MapReader::finish()
             faults_.add(Severity::Problem, unknownKeyRule, where, entry.position, secretText(where), secretHint());
             continue;
         }
-        const QString near = nearestWord(entry.key, known_);
+        QString hint = ReaderText::tr("Valid keys here: %1.").arg(known_.join(QStringLiteral(", ")));
+        if (const QString near = nearestWord(entry.key, known_); !near.isEmpty())
+            hint = ReaderText::tr("Did you mean \"%1\"?").arg(near);
+        else if (const QString place = faults_.properPlaceOf(where); !place.isEmpty())
+            hint = ReaderText::tr("Did you mean \"%1\"? Check the indentation of the line.").arg(place);
         faults_.add(Severity::Problem, unknownKeyRule, where, entry.position,
-                    ReaderText::tr("unknown key \"%1\"").arg(where),
-                    near.isEmpty() ? ReaderText::tr("Valid keys here: %1.").arg(known_.join(QStringLiteral(", ")))
-                                   : ReaderText::tr("Did you mean \"%1\"?").arg(near));
+                    ReaderText::tr("unknown key \"%1\"").arg(where), hint);
     }
 }
 

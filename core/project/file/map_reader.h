@@ -17,7 +17,11 @@ namespace howdah {
 /// Collects what is not taken as it stands while a document is read.
 class ReadFaults {
 public:
-    explicit ReadFaults(QString fileName) : fileName_(std::move(fileName)) {}
+    /// `keys`: the path of every key outside lists, such as "backup.s3.region".
+    ReadFaults(QString fileName, QStringList keys) : fileName_(std::move(fileName)), keys_(std::move(keys)) {}
+
+    /// The path at which an unknown key would be valid, if only its indentation is wrong; "" = none, or several.
+    [[nodiscard]] QString properPlaceOf(const QString &path) const;
 
     void add(Severity severity, const char *rule, const QString &field, YamlPosition position, const QString &what,
              const QString &hint);
@@ -26,6 +30,7 @@ public:
 
 private:
     QString fileName_;
+    QStringList keys_;
     std::vector<std::pair<YamlPosition, ReadFault>> found_;
 };
 

@@ -110,8 +110,12 @@ QByteArray formatProject(const Project &project)
 
 Result<> saveProject(const Project &project, const QString &fileName)
 {
+    return saveProjectText(formatProject(project), fileName);
+}
+
+Result<> saveProjectText(const QByteArray &text, const QString &fileName)
+{
     QSaveFile file(fileName);
-    const QByteArray text = formatProject(project);
     if (!file.open(QIODevice::WriteOnly) || file.write(text) != text.size() || !file.commit())
         return fail(ErrorKind::Io, ReaderText::tr("%1: could not write the file: %2").arg(fileName, file.errorString()),
                     ReaderText::tr("The file was not changed."));

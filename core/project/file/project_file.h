@@ -23,5 +23,6 @@ inline constexpr int projectFormat = 1;
 [[nodiscard]] QByteArray formatProject(const Project &project);
 /// Whole or not at all (a new file beside, then renamed).
 [[nodiscard]] Result<> saveProject(const Project &project, const QString &fileName);
+[[nodiscard]] Result<> saveProjectText(const QByteArray &text, const QString &fileName);
 
 } // namespace howdah

@@ -55,6 +55,17 @@ void readFields(MapReader &map, const Fields &fields)
     }
 }
 
+QStringList pathsOf(const Fields &fields, const QString &prefix)
+{
+    QStringList paths;
+    for (const Field &field : fields) {
+        paths << prefix + QLatin1String(field.key);
+        if (const auto *inner = std::get_if<Fields>(&field.value))
+            paths += pathsOf(*inner, paths.last() + u'.');
+    }
+    return paths;
+}
+
 /// Of a host without roles, an unknown key was perhaps meant to name them: without it a member is missing, and nobody may decide who leads.
 void findHiddenMembers(ProjectReading &reading)
 {
@@ -75,10 +86,11 @@ void findHiddenMembers(ProjectReading &reading)
 ProjectReading readProjectV1(const YamlValue &document, const QString &fileName)
 {
     Project project;
-    ReadFaults faults(fileName);
-    MapReader file(document, {}, faults);
     int format = 1;
-    readFields(file, projectFields(project, format));
+    const Fields fields = projectFields(project, format);
+    ReadFaults faults(fileName, pathsOf(fields, {}));
+    MapReader file(document, {}, faults);
+    readFields(file, fields);
     file.finish();
     ProjectReading reading{std::move(project), faults.take()};
     findHiddenMembers(reading);

@@ -229,7 +229,7 @@ private:
                               .arg(parent.mark.line + 1)};
         if (parent.keys.contains(value.text))
             throw Refusal{mark, ReaderText::tr("duplicate key \"%1\"").arg(value.text),
-                          ReaderText::tr("Remove one of the duplicate keys.")};
+                          ReaderText::tr("Merge the two into one, or remove one of them.")};
         parent.keys.insert(value.text);
         parent.entry = YamlEntry{value.text, value.position, {}};
     }

@@ -150,6 +150,9 @@ void checkLine(const QString &text, const QString &field, Findings &findings)
     else if (line->method == QLatin1String("trust"))
         findings.warning("hba-trust", field, Text::tr("\"%1\" allows connections without a password").arg(text),
                          Text::tr("Use scram-sha-256."));
+    else if (line->method != QLatin1String("reject") && line->address.endsWith(QLatin1String("/0")))
+        findings.warning("hba-everywhere", field, Text::tr("\"%1\" allows connections from every address").arg(text),
+                         Text::tr("Name the networks of the clients instead."));
     else if (isName(line->address))
         findings.warning("hba-name", field,
                          Text::tr("%1 is a host name: PostgreSQL does a reverse DNS lookup of each client address and "

@@ -193,9 +193,20 @@ TEST_F(PlanCommand, prints_the_same_steps_as_json)
     EXPECT_GT(steps.size(), 15) << ended.out.toStdString();
 }
 
+TEST_F(PlanCommand, names_scripts_and_prints_each_once_on_request)
+{
+    const QByteArray brief = plan({"--diff"}).out;
+    const QByteArray full = plan({"--full"}).out;
+    EXPECT_TRUE(brief.contains("# apt_install.sh")) << brief.toStdString();
+    EXPECT_FALSE(brief.contains("run_psql()"));
+    EXPECT_FALSE(brief.contains("#### howdah/"));
+    EXPECT_EQ(full.count("\nrun_pgbackrest() {"), 1);
+    EXPECT_EQ(full.count("\n======== apt_install.sh\n"), 1);
+}
+
 TEST_F(PlanCommand, prints_full_scripts_with_secrets_masked)
 {
-    const QByteArray text = plan({"--diff"}).out;
+    const QByteArray text = plan({"--full"}).out;
     const QByteArray json = plan({"-o", "json"}).out;
     int labelled = 0;
     for (const QJsonValue step : QJsonDocument::fromJson(json)["steps"].toArray()) {

@@ -317,7 +317,7 @@ TEST_F(PromisedOutput, OfADryRun)
     answer("127.0.0.1", recorded("hosts/debian13-leader"));
     project("demo", 1);
     storeSecrets(R"({"patroni/rest": "fake-rest-password"})");
-    const Ended ended = run({"reload", "pg1", "--yes", "--dry-run"});
+    const Ended ended = run({"reload", "pg1", "--yes", "--dry-run", "--full"});
     EXPECT_EQ(ended.code, 6) << ended.said;
     for (const char *part :
          {"$ POST /reload", "| set -- ", "| <<< •••••", "wait until the cluster status confirms the change"})

@@ -24,17 +24,16 @@ struct Argument {
 
 using Known = QMap<QString, Argument>;
 
-/// "  -o,--output TEXT:{text,json} REQUIRED   Form of the result"
+/// "  -o, --output text|json      Output format (required)"
 Known argumentsIn(const QString &help)
 {
     static const QRegularExpression line(
-        QStringLiteral(
-            R"(^  (-*\w[\w-]*(?:, *-+[\w-]+)*)( (?!REQUIRED)[A-Z]{2,}(?::\{([^}]*)\})?)?(?::\S+)?( REQUIRED)?)"),
+        QStringLiteral(R"(^  (-*\w[\w-]*(?:, -+[\w-]+)*)( [A-Z][^\s|]+| (\S+\|\S+))?(?:\n {3,})?.*?( \(required\))?$)"),
         QRegularExpression::MultilineOption);
     Known known;
     for (auto each = line.globalMatch(help.section("\nExamples:\n", 0, 0)); each.hasNext();) {
         const QRegularExpressionMatch found = each.next();
-        const QStringList words = found.captured(3).split(',', Qt::SkipEmptyParts);
+        const QStringList words = found.captured(3).split('|', Qt::SkipEmptyParts);
         for (const QString &name : found.captured(1).split(','))
             known.insert(name.trimmed(), {!found.captured(2).isEmpty(), !found.captured(4).isEmpty(), words});
     }

@@ -1,5 +1,6 @@
 #include "ui/wizard/review/item_view.h"
 
+#include "core/tools/script_listing.h"
 #include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
@@ -131,7 +132,8 @@ void ItemView::showItem()
     update();
     if (!any)
         return;
-    const bool hasScript = !item->scripts.isEmpty() && (item->diff || item->scripts != item->commands);
+    const bool hasScript =
+        !item->scripts.isEmpty() && (item->diff || item->scripts != item->commands || !item->scriptNames.isEmpty());
     const bool script = hasScript && script_->isChecked();
     const bool file = item->diff.has_value() && !script;
     script_->setVisible(hasScript);
@@ -142,7 +144,9 @@ void ItemView::showItem()
         name_->setText(QStringLiteral("%1: %2").arg(hostsText(item->hosts), item->title));
         note_->setText(item->step);
         view_->setMode(DiffView::Mode::Changes);
-        view_->setText(script ? item->scripts : item->commands, QString::fromLatin1(commandsName));
+        const QString listing = script ? scriptListing(item->scriptNames) : QString();
+        view_->setText(script ? (item->scripts + u'\n' + listing).trimmed() : item->commands,
+                       QString::fromLatin1(commandsName));
     } else if (item->diff->before.size() + item->diff->after.size() > tooLarge) {
         name_->setText(QStringLiteral("%1:%2").arg(hostsText(item->hosts), item->diff->name));
         view_->setText(tr("The file is too large to display: %1").arg(sizeText(item->diff->after.size())), {});

@@ -1,6 +1,7 @@
 #include "ui/wizard/review/plan_items.h"
 
 #include "core/base/moment.h"
+#include "core/tools/script_listing.h"
 
 #include <QCoreApplication>
 #include <QDateTime>
@@ -29,16 +30,17 @@ QString commandsOf(const howdah::Change &change)
 {
     QStringList lines = waitLines(change.when);
     for (const Command &command : change.commands)
-        lines << command.display().trimmed();
+        lines << briefText(command);
     return (lines + waitLines(change.until)).join(QLatin1Char('\n'));
 }
 
-QString scriptsOf(const howdah::Change &change)
+QString scriptsOf(const howdah::Change &change, QStringList &names)
 {
     QStringList parts = waitLines(change.when);
     for (const Command &command : change.commands) {
         const QString label = command.label().trimmed().replace(QLatin1Char('\n'), QLatin1String("\n# "));
-        parts << (label.isEmpty() ? QString() : QStringLiteral("# %1\n").arg(label)) + command.fullText().trimmed();
+        parts << (label.isEmpty() ? QString() : QStringLiteral("# %1\n").arg(label))
+                     + textWithScriptNames(command, names);
     }
     return (parts + waitLines(change.until)).join(QLatin1String("\n\n"));
 }
@@ -74,7 +76,7 @@ void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howd
         item.change = std::ranges::any_of(change.losses, &Loss::hasCommits) ? ItemChange::Destroy : ItemChange::Run;
         item.title = change.summary;
         item.commands = commandsOf(change);
-        item.scripts = scriptsOf(change);
+        item.scripts = scriptsOf(change, item.scriptNames);
         item.restarts = change.restarts;
         for (const Loss &loss : change.losses)
             item.destroys << loss.what;
@@ -90,7 +92,7 @@ void addItems(std::vector<PlanItem> &items, const howdah::Step &step, const howd
         item.where = file.path();
         item.diff = DiffText{diff.path, diff.before, diff.after, diff.unified};
         item.commands = files ? commandsOf(change) : QString();
-        item.scripts = scriptsOf(change);
+        item.scripts = scriptsOf(change, item.scriptNames);
         item.restarts = files ? change.restarts : QStringList();
         items.push_back(item);
     }
@@ -206,6 +208,7 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
         for (const QString &row : rows)
             lines << before + row;
     };
+    QStringList scripts;
     for (const howdah::Step &step : plan.steps) {
         lines << QString() << QStringLiteral("%1: %2").arg(step.host, step.title);
         for (const howdah::Change &change : changesOf(step)) {
@@ -224,11 +227,11 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
                 indented(diff.unified, QStringLiteral("      "));
             }
             indented(commandsOf(change), QStringLiteral("    $ "));
-            if (hasLabel(change))
-                indented(scriptsOf(change), QStringLiteral("      | "));
+            if (const QString calls = scriptsOf(change, scripts); hasLabel(change))
+                indented(calls, QStringLiteral("      | "));
         }
     }
-    return lines.join(QLatin1Char('\n')) + QLatin1Char('\n');
+    return lines.join(QLatin1Char('\n')) + QLatin1Char('\n') + scriptListing(scripts);
 }
 
 } // namespace howdah::ui

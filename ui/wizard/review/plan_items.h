@@ -23,8 +23,9 @@ struct PlanItem {
     QString title; ///< "patroni.yml", "Install postgresql-17, …"
     QString where; ///< folder of the file
     std::optional<DiffText> diff;
-    QString commands; ///< their labels, and the waits before and after them
-    QString scripts;  ///< the same with the full text of each command; secrets are masked
+    QString commands;        ///< their labels, and the waits before and after them
+    QString scripts;         ///< the same with the arguments and the input of each command; secrets are masked
+    QStringList scriptNames; ///< of the scripts and programs that they run
     QStringList restarts;
     QStringList destroys;
 

@@ -66,6 +66,7 @@ TEST(HbaRules, RefuseWhatWouldKeepPostgresFromStarting)
 TEST(HbaRules, WarnOfWhatIsRarelyMeant)
 {
     EXPECT_EQ(findingsOf("host app all 10.1.0.0/16 trust").at(0).rule, "hba-trust");
+    EXPECT_EQ(findingsOf("host app all 0.0.0.0/0 scram-sha-256").at(0).rule, "hba-everywhere");
     EXPECT_EQ(findingsOf("hostssl app all app1.example.net scram-sha-256").at(0).rule, "hba-name");
 }
 
