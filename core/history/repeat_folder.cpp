@@ -17,11 +17,12 @@ std::vector<FoldedLine> RepeatFolder::fold(std::span<const HostLine> lines)
     for (const HostLine &line : lines) {
         const QString key = QString::number(line.host) + u' ' + QString(line.text).remove(timestamp);
         const auto earlier = shown_.find(key);
-        if (earlier == shown_.end() || line.isCut || line.when - earlier->when >= window
+        const int news = news_[line.host] += earlier == shown_.end() ? 1 : 0;
+        if (earlier == shown_.end() || earlier->news != news || line.isCut || line.when - earlier->when >= window
             || earlier->uncounted >= mostUncounted) {
             places.insert(key, folded.size());
             folded.push_back({line, earlier == shown_.end() ? 0 : earlier->uncounted});
-            shown_.insert(key, {line.when});
+            shown_.insert(key, {line.when, news});
         } else if (places.contains(key)) {
             ++folded[places.value(key)].repeats;
         } else {

@@ -40,15 +40,8 @@ private:
 };
 
 ProjectDocument::ProjectDocument(QObject *parent)
-    : QObject(parent), project_(newProject()), findings_(validate(project_))
-{
-    connect(&undo_, &QUndoStack::cleanChanged, this, [this](bool clean) { Q_EMIT modifiedChanged(!clean); });
-}
-
-ProjectDocument::~ProjectDocument()
-{
-    undo_.disconnect(this); // a stack that is emptied at its end is no news
-}
+    : QObject(parent), project_(newProject()), saved_(project_), findings_(validate(project_))
+{}
 
 std::vector<Finding> ProjectDocument::openFindings() const
 {
@@ -93,10 +86,8 @@ QString ProjectDocument::title() const
 void ProjectDocument::reset(const Project &project, const QString &path, bool modified)
 {
     undo_.clear();
-    if (modified)
-        undo_.resetClean();
-    else
-        undo_.setClean(); // an empty stack keeps the mark of before when it is cleared
+    saved_ = modified ? std::nullopt : std::optional(project);
+    modified_ = modified;
     path_ = path;
     passedOver_.clear();
     set(project);
@@ -110,7 +101,9 @@ Result<> ProjectDocument::save(const QString &path)
         return saved;
     const bool moved = path != path_;
     path_ = path;
-    undo_.setClean();
+    undo_.setClean(); // later typing is a new step
+    saved_ = project_;
+    updateModified();
     setPassedOver({});
     if (moved)
         Q_EMIT pathChanged();
@@ -132,6 +125,13 @@ void ProjectDocument::set(const Project &project)
     const std::vector<Finding> found = validate(project_);
     findings_.insert(findings_.end(), found.begin(), found.end());
     Q_EMIT changed();
+    updateModified();
+}
+
+void ProjectDocument::updateModified()
+{
+    if (const bool modified = saved_ != project_; std::exchange(modified_, modified) != modified)
+        Q_EMIT modifiedChanged(modified);
 }
 
 } // namespace howdah::ui

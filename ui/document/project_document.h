@@ -16,7 +16,6 @@ class ProjectDocument final : public QObject {
 
 public:
     explicit ProjectDocument(QObject *parent = nullptr);
-    ~ProjectDocument() override;
 
     [[nodiscard]] const Project &project() const { return project_; }
     [[nodiscard]] const std::vector<Finding> &findings() const { return findings_; }
@@ -30,7 +29,7 @@ public:
     void acceptWarning(const QString &rule, bool accepted);
 
     [[nodiscard]] QUndoStack *undoStack() { return &undo_; }
-    [[nodiscard]] bool isModified() const { return !undo_.isClean(); }
+    [[nodiscard]] bool isModified() const { return modified_; } ///< the project differs from its file
 
     [[nodiscard]] const QString &path() const { return path_; } ///< "" = never saved
     [[nodiscard]] QString title() const; ///< for title bars: cluster, else file, else "New cluster"
@@ -51,8 +50,11 @@ Q_SIGNALS:
 private:
     friend class EditCommand;
     void set(const Project &project);
+    void updateModified();
 
     Project project_;
+    std::optional<Project> saved_; ///< absent = no file has it
+    bool modified_ = false;
     std::vector<Finding> passedOver_;
     std::vector<Finding> findings_;
     QString path_;

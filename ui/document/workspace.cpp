@@ -161,6 +161,12 @@ void Workspace::reset(const Project &project, const QString &path, bool modified
     Q_EMIT wasReset();
 }
 
+void Workspace::setUndeployedKeys(const QStringList &keys)
+{
+    if (std::exchange(undeployed_, keys) != keys)
+        Q_EMIT undeployedKeysChanged();
+}
+
 Secrets Workspace::completedSecrets()
 {
     Secrets all = vault.secrets();

@@ -88,6 +88,9 @@ public:
     /// Has a deployment begun and not finished? It may have been started by another window or computer.
     [[nodiscard]] bool hasUnfinishedDeployment() const { return unfinished_; }
     void setUnfinishedDeployment(bool unfinished);
+    /// The keys of the settings that differ from the last deployment, as far as that was read.
+    [[nodiscard]] const QStringList &undeployedKeys() const { return undeployed_; }
+    void setUndeployedKeys(const QStringList &keys);
     [[nodiscard]] const BucketTest &bucketTest() const { return bucketTest_; }
     void setBucketTest(BucketTest test) { bucketTest_ = std::move(test); }
     /// In read-only mode, nothing that writes starts automatically.
@@ -98,11 +101,13 @@ public:
 
 Q_SIGNALS:
     void seenFaultChanged(); ///< or hasUnfinishedDeployment()
+    void undeployedKeysChanged();
     void saveRequested();
     void wasReset(); ///< it holds another project
 
 private:
     std::optional<SeenFault> seenFault_;
+    QStringList undeployed_;
     BucketTest bucketTest_;
     Secrets comparedSecrets_; ///< those of the last compare()
     QDateTime changedHosts_;

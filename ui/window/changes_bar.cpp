@@ -128,6 +128,8 @@ void ChangesBar::discard()
 void ChangesBar::refresh()
 {
     constexpr qsizetype named = 3;
+    const QStringList keys = record_ && *record_ ? changedKeys(**record_) : QStringList();
+    workspace_.setUndeployedKeys(keys);
     const bool isShown = isWanted_ && !workspace_.deployment.isRunning();
     if (!isShown || !record_) {
         hide();
@@ -142,7 +144,6 @@ void ChangesBar::refresh()
         show();
         return;
     }
-    const QStringList keys = changedKeys(*record);
     QStringList names;
     for (const QString &key : keys)
         names << changeName(key);

@@ -25,6 +25,7 @@ ParameterModel::ParameterModel(Workspace &workspace, QObject *parent)
     connect(&workspace_.document, &ProjectDocument::changed, this, &ParameterModel::followMonitor);
     connect(&workspace_.knowledge, &HostKnowledge::changed, this, &ParameterModel::follow);
     connect(&workspace_.monitor, &ClusterMonitor::changed, this, &ParameterModel::followMonitor);
+    connect(&workspace_, &Workspace::undeployedKeysChanged, this, &ParameterModel::followMonitor);
     followMonitor();
 }
 
@@ -111,6 +112,8 @@ QVariant ParameterModel::statusData(const Row &row, int role) const
         return QVariant::fromValue(State::Warning);
     if (role != Qt::DisplayRole)
         return {};
+    if (running.isOverridden)
+        return tr("set by ALTER SYSTEM");
     return running.differs ? tr("differs") : tr("%1 after a restart").arg(running.next);
 }
 
@@ -169,6 +172,12 @@ int ParameterModel::rowFor(const QString &name)
 bool ParameterModel::hasOwn(int row) const
 {
     return row >= 0 && row < rowCount() && !rows_[static_cast<std::size_t>(row)].own.isEmpty();
+}
+
+bool ParameterModel::isOverridden(int row) const
+{
+    return row >= 0 && row < rowCount()
+           && running_.value(rows_[static_cast<std::size_t>(row)].name.toLower()).isOverridden;
 }
 
 bool ParameterModel::isSet(int row) const
@@ -247,8 +256,16 @@ void ParameterModel::followMonitor()
         QMap<QString, QString> wanted = parametersIn(leader->patroniConfig.value_or(QJsonObject()));
         for (const auto &[name, own] : postgres.parameters.asKeyValueRange())
             wanted.insert(name.toLower(), deployed.value(name, own));
-        for (const UnmetSetting &unmet : unmetSettings(wanted, *leader))
+        for (const UnmetSetting &unmet : unmetSettings(wanted, *leader)) {
             running[unmet.name].differs = unmet.why != UnmetSetting::Why::AwaitsRestart;
+            running[unmet.name].isOverridden = unmet.why == UnmetSetting::Why::Overridden;
+        }
+        // Patroni still has a value that was removed from the project.
+        for (const QString &key : workspace_.undeployedKeys()) {
+            if (const QString name = key.mid(prefix.size());
+                key.startsWith(prefix) && !postgres.parameters.contains(name))
+                running[name.toLower()].differs = true;
+        }
     }
     if (std::exchange(running_, running) != running)
         Q_EMIT dataChanged(index(0, Name), index(rowCount() - 1, Status));

@@ -26,6 +26,8 @@ public:
     /// The row of a parameter, which is made a row when it was none; its own value is still to be entered. -1: no name.
     int rowFor(const QString &name);
     [[nodiscard]] bool hasOwn(int row) const;
+    /// ALTER SYSTEM on the leader overrides the cluster's value. A deployment resets it.
+    [[nodiscard]] bool isOverridden(int row) const;
     /// A deployment sets it, it has a status, or the user has asked for it by name.
     [[nodiscard]] bool isSet(int row) const;
     [[nodiscard]] bool hasRunningValues() const { return !running_.isEmpty(); }
@@ -48,6 +50,7 @@ private:
         QString next; ///< after a restart; "" = none is pending
         QString description;
         bool differs = false; ///< from the project's own value, or else from Patroni's
+        bool isOverridden = false;
         bool operator==(const RunningValue &) const = default;
     };
 

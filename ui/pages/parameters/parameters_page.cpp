@@ -104,8 +104,12 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     });
     connect(filter_, &QLineEdit::returnPressed, this, &ParametersPage::add);
     connect(add_, &QPushButton::clicked, this, &ParametersPage::add);
-    connect(reset_, &QPushButton::clicked, this,
-            [this] { model_->reset(filtered_->mapToSource(table_->currentIndex()).row()); });
+    connect(reset_, &QPushButton::clicked, this, [this] {
+        if (const int row = filtered_->mapToSource(current()).row(); model_->isOverridden(row))
+            requestTask(*this, {TaskId::Deploy});
+        else
+            model_->reset(row);
+    });
     connect(table_->selectionModel(), &QItemSelectionModel::currentChanged, this, &ParametersPage::showCurrent);
     connect(model_, &QAbstractItemModel::dataChanged, this, &ParametersPage::showCurrent);
     connect(model_, &QAbstractItemModel::modelReset, this, &ParametersPage::showCurrent);
@@ -173,18 +177,24 @@ void ParametersPage::showSummary()
         table_->setColumnHidden(column, !isRunning && !workspace_.hasServed());
 }
 
+QModelIndex ParametersPage::current() const
+{
+    return table_->currentIndex().isValid() || filtered_->rowCount() != 1 ? table_->currentIndex()
+                                                                          : filtered_->index(0, 0);
+}
+
 void ParametersPage::showCurrent()
 {
     const QString typed = filter_->text().trimmed();
-    const QModelIndex current = table_->currentIndex().isValid() || filtered_->rowCount() != 1 ? table_->currentIndex()
-                                                                                               : filtered_->index(0, 0);
-    const QString about = model_->description(filtered_->mapToSource(current).row());
-    description_->setText(about.isEmpty() ? about
-                                          : QStringLiteral("%1: %2").arg(
-                                              current.siblingAtColumn(ParameterModel::Name).data().toString(), about));
+    const int row = filtered_->mapToSource(current()).row();
+    const QString about = model_->description(row);
+    description_->setText(
+        about.isEmpty()
+            ? about
+            : QStringLiteral("%1: %2").arg(current().siblingAtColumn(ParameterModel::Name).data().toString(), about));
     showSummary();
     add_->setEnabled(!typed.isEmpty());
-    reset_->setEnabled(model_->hasOwn(filtered_->mapToSource(table_->currentIndex()).row()));
+    reset_->setEnabled(model_->hasOwn(row) || model_->isOverridden(row));
 }
 
 void ParametersPage::add()

@@ -29,6 +29,8 @@ private:
     [[nodiscard]] QWidget *makeTuning();
     void showSummary();
     void showMessages();
+    /// The selected row, or the only one that the filter leaves.
+    [[nodiscard]] QModelIndex current() const;
     void showCurrent();
     void add();
 

@@ -27,6 +27,17 @@ TEST(ProjectDocument, EditsCanBeUndoneOneByOne)
     EXPECT_FALSE(document.isModified());
 }
 
+TEST(ProjectDocument, AnEditThatRestoresTheSavedProjectLeavesNothingToSave)
+{
+    ProjectDocument document;
+    document.reset(sampleProject(), {});
+    document.edit("Port", {}, [](Project &project) { project.postgres.port = 5433; });
+    document.edit("Discard", {}, [](Project &project) { project = sampleProject(); });
+    EXPECT_FALSE(document.isModified());
+    document.undoStack()->undo();
+    EXPECT_TRUE(document.isModified());
+}
+
 TEST(ProjectDocument, TypingIntoAFieldIsOneStep)
 {
     ProjectDocument document;

@@ -106,6 +106,14 @@ TEST(ParameterModel, ShowsTheLeadersValueTheUnitAndTheRestart)
     const QString description = model.description(rowOf(model, "shared_buffers"));
     EXPECT_TRUE(description.startsWith("Sets the buffers.") && description.contains("8kB"));
     EXPECT_FALSE(model.isSet(rowOf(model, "lock_timeout")));
+
+    workspace->setUndeployedKeys({"postgres.parameters.lock_timeout"}); // removed from the project
+    EXPECT_EQ(model.differing(), 3);
+    EXPECT_FALSE(model.isOverridden(rowOf(model, "statement_timeout")));
+    leader.settings->inForce["statement_timeout"].file = "/data/postgresql.auto.conf";
+    workspace->monitor.replay(sampleProject(),
+                              {{"pg1", QDateTime::currentMSecsSinceEpoch(), leader, Look::Repository}});
+    EXPECT_TRUE(model.isOverridden(rowOf(model, "statement_timeout")));
 }
 
 TEST(ParametersPage, OneClickEditsAValueAndAWrongOneIsReported)
