@@ -84,7 +84,7 @@ std::optional<ClusterOperation> operationOf(const Project &project, const Cluste
         ClusterOperation operation = operationFrom(*run, true);
         operation.interrupted = interruptedBy(*run, facts);
         // A run may hold its lock while it waits for confirmation. These record that they have begun.
-        if ((run->kind == u"deploy" && !deployment)
+        if ((run->kind == u"deploy" && !deployment && operation.interrupted.isEmpty())
             || ((run->kind == u"upgrade" || run->kind == u"rollback") && !upgrade))
             operation.reach = OperationReach::Nothing;
         return operation;

@@ -26,7 +26,7 @@ Command takeRunLock(const RunIdentity &run, const QString &dead, const QString &
 
 Command markRunLock(const QString &token, const QString &directory, const QStringList &hosts)
 {
-    return Command::script(hostScript("mark_run_lock.sh"), {directory, token, oneLine(hosts.join(u' '))})
+    return Command::script(hostScript("mark_run_lock.sh"), {directory, token, hosts.join(u' ').simplified()})
         .within(std::chrono::seconds(3))
         .shownAs(RunText::tr("record the current step in the lock"));
 }

@@ -312,6 +312,12 @@ TEST_F(RunLockTest, AMarkIsLeftByNobodyWhoEnded)
     EXPECT_TRUE(QDir(folder.filePath(anna)).entryList({QStringLiteral("*.run")}, QDir::Files).isEmpty());
 }
 
+TEST(RunLockMarkTest, AStepThatNamesNoHostCanInterruptAnyHost)
+{
+    EXPECT_EQ(markRunLock("token", "/run/lock", {"", ""}).argv().last(), "");
+    EXPECT_EQ(markRunLock("token", "/run/lock", {"pg1", ""}).argv().last(), "pg1");
+}
+
 TEST(RunLockAnswerTest, GarbageIsAProblemAndNeverALock)
 {
     for (const char *output : {"", "\n", "sudo: a password is required\n", "problem no sshd is above\n", "take\n"}) {
