@@ -178,6 +178,13 @@ def test_each_login_of_a_rotation_inherits_what_was_set_by_hand(server):
     assert "Tokyo" in server.sql(properties % "bi") == server.sql(properties % "bi_alt") and findings(server) == {}
 
 
+def test_a_rotated_owner_is_not_reported_after_its_database_has_left_the_project(server):
+    second = {"login": "on", "second-login": "app", "member:app": "on", "set:role": "app"}
+    apply(server, {"app": {"login": "off", "owner": "on"}, "app_alt": second})
+    apply(server, {"app": {"login": "off"}, "app_alt": second})
+    assert "role-changed" not in findings(server)
+
+
 def test_an_owner_can_log_in_again_when_it_is_no_longer_a_user(server):
     second = {"login": "on", "second-login": "app", "member:app": "on", "set:role": "app"}
     apply(server, {"app": {"login": "off", "owner": "on"}, "app_alt": second})
