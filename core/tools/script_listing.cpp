@@ -36,7 +36,7 @@ QString briefText(const Command &command)
 {
     QStringList names;
     const QString named = withNames(command.fullText(), names);
-    if (command.fullText().endsWith(command.display())) // it has no label
+    if (command.label().isEmpty() && command.fullText().endsWith(command.display()))
         return named.trimmed();
     QStringList shown;
     const QString text = withNames(command.display(), shown).trimmed();

@@ -616,6 +616,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>edited %1</source>
         <translation>%1 bearbeitet</translation>
     </message>
+    <message>
+        <source>%1 s ago</source>
+        <translation>vor %1 s</translation>
+    </message>
 </context>
 <context>
     <name>State</name>
@@ -25461,16 +25465,16 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Anweisungen aufzeichnen</translation>
     </message>
     <message>
-        <source>%1 of %L2 queries since pg_stat_statements was last reset, without those of Howdah and Patroni</source>
-        <translation>%1 von %L2 Anfragen seit dem letzten Zurücksetzen von pg_stat_statements, ohne die von Howdah und Patroni</translation>
-    </message>
-    <message>
         <source>Leader (%1)</source>
         <translation>Leader (%1)</translation>
     </message>
     <message>
         <source>Leader (none at present)</source>
         <translation>Leader (derzeit keiner)</translation>
+    </message>
+    <message>
+        <source>%1 of %L2 queries since pg_stat_statements was last reset; routine checks are hidden</source>
+        <translation>%1 von %L2 Abfragen seit dem letzten Zurücksetzen von pg_stat_statements; Routineprüfungen sind ausgeblendet</translation>
     </message>
 </context>
 <context>
@@ -26530,8 +26534,8 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Zugriff von %1 wird getestet…</translation>
     </message>
     <message>
-        <source>Not tested yet. %1 will connect with these credentials.</source>
-        <translation>Noch nicht getestet. %1 wird sich mit diesen Zugangsdaten verbinden.</translation>
+        <source>The test connects from %1 with these credentials.</source>
+        <translation>Der Test verbindet sich von %1 aus mit diesen Zugangsdaten.</translation>
     </message>
 </context>
 <context>
@@ -27077,10 +27081,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Messung %1</translation>
     </message>
     <message>
-        <source>never seen</source>
-        <translation>nie gesehen</translation>
-    </message>
-    <message>
         <source>last seen %1</source>
         <translation>zuletzt gesehen %1</translation>
     </message>
@@ -27369,6 +27369,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The leader becomes read-only within %1 s. Start etcd on the hosts where it is down; no other action is needed.</source>
         <translation>Der Leader wird innerhalb von %1 s schreibgeschützt. Starten Sie etcd auf den Hosts, auf denen es ausgefallen ist; mehr ist nicht nötig.</translation>
+    </message>
+    <message>
+        <source>no sample</source>
+        <translation>kein Messwert</translation>
     </message>
 </context>
 <context>
@@ -27948,10 +27952,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Dieses Ergebnis ist möglicherweise veraltet. Prüfen Sie auf der Seite „Hosts“ erneut.</translation>
     </message>
     <message>
-        <source>Found by the last check on the Hosts page.</source>
-        <translation>Bei der letzten Prüfung auf der Seite „Hosts“ gefunden.</translation>
-    </message>
-    <message>
         <source>Repair the backup repository and deploy again, or accept the data loss.</source>
         <translation>Reparieren Sie das Backup-Repository und wiederholen Sie die Bereitstellung, oder akzeptieren Sie den Datenverlust.</translation>
     </message>
@@ -27978,6 +27978,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>You will be asked to confirm what will be lost.</source>
         <translation>Sie müssen bestätigen, was verloren geht.</translation>
+    </message>
+    <message>
+        <source>Found by the last check.</source>
+        <translation>Bei der letzten Prüfung gefunden.</translation>
     </message>
 </context>
 <context>
@@ -38028,6 +38032,10 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Remove access</source>
         <translation>Zugriff entziehen</translation>
+    </message>
+    <message>
+        <source>none in the project</source>
+        <translation>keiner im Projekt</translation>
     </message>
 </context>
 <context>

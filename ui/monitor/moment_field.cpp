@@ -4,6 +4,7 @@
 #include "ui/widgets/text.h"
 
 #include <QLineEdit>
+#include <QTimer>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -24,6 +25,9 @@ MomentField::MomentField(const QString &name, WithoutDay day, QWidget *parent)
         showReading();
         Q_EMIT changed();
     });
+    auto *tick = new QTimer(this); // the reading says how long ago it is
+    connect(tick, &QTimer::timeout, this, &MomentField::showReading);
+    tick->start(1000);
     showReading();
 }
 

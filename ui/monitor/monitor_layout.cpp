@@ -187,7 +187,8 @@ void MonitorPage::placeOperations()
         operations_->setMaximumHeight(borrower->height() * (operations_->showsLogs() ? 3 : 2) / 5);
         return;
     }
-    const int room = std::max(0, height() - bar_->sizeHint().height() - banner_->sizeHint().height());
+    const int banner = banner_->hasHeightForWidth() ? banner_->heightForWidth(width()) : banner_->sizeHint().height();
+    const int room = std::max(0, height() - bar_->sizeHint().height() - banner);
     const bool isLarge = operations_->showsLogs() || operations_->showsSnippets();
     const bool takesAll = isLarge && room < roomForAlerts;
     tabs_->setVisible(!takesAll);

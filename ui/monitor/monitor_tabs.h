@@ -29,6 +29,8 @@ public:
     /// Activity shows this host if it is a database host, and otherwise follows the leader.
     void setSelectedHost(const QString &host);
     void setReadOnly(bool readOnly);
+    /// A layout would take the height of wrapped text as a minimum, and squeeze the Operations panel.
+    [[nodiscard]] bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
     void memberChosen(const QString &member); ///< on the Activity tab

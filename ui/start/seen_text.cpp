@@ -19,8 +19,10 @@ QString seenAgoText(const QDateTime &time, const QDateTime &now)
     // A clock that was set back, or a file from another computer: the moment itself is the honest answer.
     if (seconds < -60)
         return time.toLocalTime().toString(QStringLiteral("yyyy-MM-dd HH:mm"));
-    if (seconds < 60)
+    if (seconds < 10)
         return Words::tr("just now");
+    if (seconds < 60)
+        return Words::tr("%1 s ago").arg(seconds);
     if (seconds < 3600)
         return Words::tr("%1 min ago").arg(seconds / 60);
     const qint64 days = time.toLocalTime().date().daysTo(now.toLocalTime().date());

@@ -257,7 +257,7 @@ QString alertText(const std::vector<Alert> &alerts, const ClusterStatus &status)
         if (!group.cause.isEmpty())
             text += QStringLiteral("  cause: %1\n").arg(group.cause);
         text += QStringLiteral("  next:  %1\n").arg(withoutCommand(first.next));
-        if (const QString command = commandFor(first); !command.isEmpty())
+        if (const Advice command = commandFor(first); !command.isEmpty())
             text += QStringLiteral("  run:   %1\n").arg(command);
         for (const std::size_t index : group.consequences)
             text += QStringLiteral("    so: %1\n").arg(alerts[index].what);

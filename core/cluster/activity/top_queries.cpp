@@ -14,7 +14,7 @@ namespace {
 
 // An extension that came along through pg_upgrade may still have the columns of PostgreSQL 12.
 // The sessions of Howdah and pgBackRest are not tracked. The others of the stack cannot be configured so. Patroni shares the role postgres with
-// the DBA, and the roles of the deployment check and the drill are dropped afterwards, so their statements are recognized by their text.
+// the DBA, so its statements are recognized by their text. The roles of the deployment check and the drill are dropped afterwards.
 constexpr auto topQueriesSql = R"sql(
 SELECT count(*) > 0 AS found, min(extnamespace::regnamespace::text) AS home,
     min(CASE WHEN extversion ~ '^1[.][0-7]$' THEN 'total_time' ELSE 'total_exec_time' END) AS spent
@@ -23,10 +23,10 @@ FROM pg_extension WHERE extname = 'pg_stat_statements' \gset
 WITH known AS MATERIALIZED (
     SELECT userid, dbid, calls, rows, :spent AS milliseconds, left(query, 1000) AS query FROM :home.pg_stat_statements
     WHERE CASE WHEN dbid <> (SELECT oid FROM pg_database WHERE datname = 'postgres') THEN true
-        WHEN pg_get_userbyid(userid) IN ('howdah_pooler', 'rewinder') THEN false
+        WHEN pg_get_userbyid(userid) IN ('howdah_pooler', 'rewinder') OR NOT EXISTS (SELECT FROM pg_roles WHERE oid = userid) THEN false
         ELSE left(coalesce(query, ''), 300) !~ ('^(' || array_to_string(ARRAY[
             'SELECT (pg_catalog[.]pg_postmaster_start_time[(][)], )?CASE WHEN pg_catalog[.]pg_is_in_recovery[(]',
-            'SELECT (NOT )?pg_catalog[.](pg_is_in_recovery|pg_postmaster_start_time|pg_replication_slot_advance|pg_create_[a-z]*_replication_slot)[(]',
+            'SELECT (NOT )?pg_catalog[.](pg_is_in_recovery|pg_conf_load_time|pg_postmaster_start_time|pg_replication_slot_advance|pg_create_[a-z]*_replication_slot)[(]',
             'SELECT slot_name, (slot_type, (xmin|datname, plugin, catalog_xmin)|catalog_xmin).*pg_catalog[.]',
             'WITH slots AS [(]SELECT slot_name, active FROM pg_catalog[.]',
             'SELECT name, (setting, unit, vartype, context, sourcefile FROM pg_catalog[.]|pg_catalog[.]current_setting[(]name[)])',
@@ -34,6 +34,7 @@ WITH known AS MATERIALIZED (
             'SET (log_statement|log_min_duration_statement|log_min_error_statement) TO |SET pg_stat_statements[.]track_utility to ',
             '(RE)?SET pgaudit[.]log( TO |$)',
             '(CHECKPOINT|SET statement_timeout = (0|[$]1))$',
+            'SELECT FROM pg_catalog[.]txid_current[(]|SELECT [$]1 / count[(][*][)] FROM pg_catalog[.]pg_stat_replication',
             'SELECT coalesce[(]max[(]rolname::text[)], [$]',
             'SELECT [$]1 [|][|] host[(]inet_server_addr|SELECT pg_last_wal_replay_lsn[(][)] >= [$]1::pg_lsn, host[(]',
             '(WITH i AS [(])?INSERT INTO howdah_drill[.]'], '|') || ')') END

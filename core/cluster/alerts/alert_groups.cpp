@@ -199,7 +199,7 @@ QJsonArray toJson(const std::vector<AlertGroup> &groups, const std::vector<Alert
     QJsonArray array;
     for (const AlertGroup &group : groups) {
         const Alert &first = alerts[group.alerts.front()];
-        const QString command = commandFor(first);
+        const Advice command = commandFor(first);
         array << QJsonObject{{"level", name(group.level)},
                              {"what", group.headline},
                              {"cause", group.cause},

@@ -41,7 +41,10 @@ Refusal refusedNumber(const ParameterRow &row, const QString &value)
     if (const std::optional<double> number = postgresNumber(value, row.form)) {
         if (*number >= row.least && *number <= row.most)
             return refusedInRange(row, value, *number);
-        const QString unit = row.form.unit.isEmpty() ? QString() : QStringLiteral(" × ") + row.form.unit;
+        const QString unit =
+            row.form.unit.isEmpty()
+                ? QString()
+                : (row.form.unit.front().isDigit() ? QStringLiteral(" × ") : QStringLiteral(" ")) + row.form.unit;
         return {Text::tr("%2 is outside the valid range for parameter %1").arg(row.name, value),
                 Text::tr("The valid range is %1 to %2%3.")
                     .arg(QString::number(row.least, 'g', 12), QString::number(row.most, 'g', 12), unit)};

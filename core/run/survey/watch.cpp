@@ -278,7 +278,7 @@ Look ClusterWatch::nextLook(const Host &host, Talk &talk)
         talk.wholeLooks = 0;
     if (!isWished && host.has(Role::Postgres) && talk.servicesAsked && now - *talk.servicesAsked < apart)
         return Look::Patroni;
-    talk.servicesAsked = now;
+    talk.servicesAsked = isWished ? std::nullopt : std::optional(now);
     return !isWished && !hurried_ && talk.wholeLooks++ % options_.backupsEvery == 0 ? Look::Repository : Look::Services;
 }
 

@@ -266,7 +266,7 @@ void ActivityTab::showActivity(const Activity &activity)
 void ActivityTab::showQueries(const TopQueries &top)
 {
     queries_->setQueries(top.queries);
-    showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset, without those of Howdah and Patroni")
+    showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset; routine checks are hidden")
                  .arg(top.queries.size())
                  .arg(top.known));
 }

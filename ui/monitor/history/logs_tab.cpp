@@ -22,9 +22,12 @@ namespace {
 /// `before`: of the host's previous line, which DETAIL, STATEMENT and the like belong to.
 LineLevel severityOf(const QString &text, LineLevel before)
 {
-    static const QRegularExpression continued(QStringLiteral("\\b(DETAIL|HINT|QUERY|CONTEXT|STATEMENT):  |^\\t"));
+    static const QRegularExpression continued(
+        QStringLiteral("\\b(DETAIL|HINT|QUERY|CONTEXT|STATEMENT):  |^\\t|^\\S+\\]: \\s"));
     if (text.contains(continued))
         return before;
+    if (text.contains(QLatin1String("LOG:  duration: ")) || text.contains(QLatin1String("LOG:  statement: ")))
+        return LineLevel::Normal; // the rest is SQL
     if (text.contains(QLatin1String("WARNING")))
         return LineLevel::Warning;
     for (const char *word : {"ERROR", "FATAL", "PANIC", "CRITICAL", "Failed", "failed", "ALERT"}) {

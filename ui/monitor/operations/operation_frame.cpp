@@ -88,7 +88,9 @@ OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget
     auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(18, 14, 18, 12);
     layout->setSpacing(12);
-    layout->addWidget(new QuestionStack(workspace.interaction));
+    auto *questions = new QuestionStack(workspace.interaction);
+    questions->installEventFilter(this);
+    layout->addWidget(questions);
     layout->addWidget(scroll_, 1);
     layout->addLayout(confirmations_);
     layout->addLayout(buttons_);
@@ -230,7 +232,8 @@ void OperationFrame::showEvent(QShowEvent *event)
 
 bool OperationFrame::eventFilter(QObject *watched, QEvent *event)
 {
-    if (watched == scroll_->widget() && event->type() == QEvent::LayoutRequest && isVisible())
+    const bool isContent = watched == scroll_->widget() || qobject_cast<QuestionStack *>(watched) != nullptr;
+    if (isContent && event->type() == QEvent::LayoutRequest && isVisible())
         growToFit();
     return QDialog::eventFilter(watched, event);
 }

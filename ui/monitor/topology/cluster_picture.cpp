@@ -369,7 +369,7 @@ QString Age::warning() const
 Age ageOf(const MonitoredHost &host, qint64 now)
 {
     if (!host.answered.isValid())
-        return {Words::tr("never seen"), State::Unknown};
+        return {Words::tr("no sample"), State::Unknown};
     const qint64 silence = std::max<qint64>(0, now - host.answered.toMSecsSinceEpoch());
     if (host.isLost() || silence > 6 * expectedInterval)
         return {Words::tr("last seen %1").arg(clockText(host.answered, QDateTime::fromMSecsSinceEpoch(now))),

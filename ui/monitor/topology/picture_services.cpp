@@ -83,6 +83,8 @@ BalancerView balancerOf(const ClusterMonitor &monitor, const Host &host, const C
         ++view.replicas;
         view.replicasServing += member.listed && member.runs ? 1 : 0;
     }
+    if (picture.isLeaderUnknown) // one of them is the leader
+        view.replicas = std::clamp(static_cast<int>(picture.members.size()) - 1, 0, view.replicas);
     if (!status.reached || view.age.state == State::Unknown) {
         view.stateText = seen.error || seen.facts ? Words::tr("unreachable") : Words::tr("not checked yet");
         return view;

@@ -100,7 +100,11 @@ bool UserTable::canLogIn(const QString &login) const
 
 QStringList UserTable::cellsOf(const DatabaseUser &user) const
 {
-    const QMap<QString, QString> levels = accessLevels(workspace_.document.project(), user);
+    QMap<QString, QString> levels = accessLevels(workspace_.document.project(), user);
+    if (live_.reading()) { // also of databases that are not in the project
+        for (const QString &database : live_.reading()->report.owners.keys(user.name))
+            levels.insert(database, access_level::owner);
+    }
     QStringList access;
     for (const auto &[database, level] : levels.asKeyValueRange())
         access << QStringLiteral("%1: %2").arg(database, accessTitle(level));
@@ -117,7 +121,7 @@ QStringList UserTable::cellsOf(const DatabaseUser &user) const
     }
     if (user.rotating)
         login = tr("%1 (old: %2)").arg(login, otherLogin(user));
-    return {user.name, access.isEmpty() ? accessTitle({}) : access.join(QStringLiteral(", ")),
+    return {user.name, access.isEmpty() ? tr("none in the project") : access.join(QStringLiteral(", ")),
             user.networks.isEmpty() ? tr("client networks") : user.networks.join(QStringLiteral(", ")), login,
             sessions};
 }
@@ -153,6 +157,7 @@ void UserTable::fill()
 {
     if (!isVisible())
         return;
+    const QString current = table_->currentItem() != nullptr ? table_->currentItem()->text(0) : QString();
     rows_ = usersAndOwners(workspace_.document.project());
     QList<QStringList> rows;
     for (const DatabaseUser &user : rows_)
@@ -178,7 +183,9 @@ void UserTable::fill()
                 ? QVariant()
                 : QVariant::fromValue(finding->severity == Severity::Problem ? State::Problem : State::Warning));
     }
-    if (table_->currentItem() == nullptr)
+    if (const QList<QTreeWidgetItem *> same = table_->findItems(current, Qt::MatchExactly); !same.isEmpty())
+        table_->setCurrentItem(same.first());
+    else if (table_->currentItem() == nullptr)
         table_->setCurrentItem(table_->topLevelItem(0));
     const int rowHeight = std::max(table_->sizeHintForRow(0), fontMetrics().height());
     table_->setFixedHeight(table_->header()->sizeHint().height()
@@ -218,12 +225,13 @@ void UserTable::edit(std::size_t index)
 {
     auto *dialog = new UserDialog(workspace_.document.project(), index, this);
     connect(dialog, &QDialog::accepted, this, [this, dialog, index] {
-        applyEdit(dialog->windowTitle(), [&](Project &project) {
+        workspace_.document.edit(dialog->windowTitle(), {}, [&](Project &project) {
             project.postgres.users.resize(std::max(project.postgres.users.size(), index + 1));
             project.postgres.users[index] = dialog->user();
             project.postgres.clientNetworks += dialog->addedNetworks();
         });
         table_->setCurrentItem(table_->topLevelItem(static_cast<int>(index)));
+        Q_EMIT applyRequested(workspace_.document.undoStack()->index()); // Cancel keeps what was typed
     });
     dialog->open();
 }

@@ -95,7 +95,7 @@ void BucketCard::follow()
     else if (trial_.willRepeat())
         say(State::Waiting, tr("The settings have changed. The test runs again when you finish editing."));
     else if (!result)
-        say(State::Waiting, tr("Not tested yet. %1 will connect with these credentials.").arg(host));
+        say(State::Waiting, tr("The test connects from %1 with these credentials.").arg(host));
     else if (result->error)
         say(State::Problem, tr("The test could not start."));
     else {

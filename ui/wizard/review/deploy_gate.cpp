@@ -118,7 +118,7 @@ void addCheckWarnings(DeployGate &gate, const Workspace &workspace)
         gate.items.push_back(
             {State::Warning,
              names.isEmpty() ? sentence(project, warning.text) : QStringLiteral("%1: %2").arg(names, warning.text),
-             joinAdvice({labeledHint(warning.hint), Words::tr("Found by the last check on the Hosts page.")}, u'\n'),
+             labeledHint(warning.hint),
              {},
              false});
     }
@@ -147,7 +147,7 @@ void addFailedChecks(DeployGate &gate, const Workspace &workspace)
             continue;
         QStringList detail{sentence(project, check.hint),
                            isOld ? Words::tr("This result may be out of date. Check again on the Hosts page.")
-                                 : Words::tr("Found by the last check on the Hosts page.")};
+                                 : Words::tr("Found by the last check.")};
         detail.removeAll(QString());
         gate.items.push_back({isOld ? State::Warning : State::Problem,
                               text.contains(check.host) ? text : QStringLiteral("%1: %2").arg(check.host, check.text),
