@@ -670,13 +670,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n host(s) unreachable</source>
-        <translation>
-            <numerusform>%n Host nicht erreichbar</numerusform>
-            <numerusform>%n Hosts nicht erreichbar</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n check(s) failed</source>
         <translation>
             <numerusform>%n Prüfung fehlgeschlagen</numerusform>
@@ -983,6 +976,13 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>completed; not healthy</source>
         <translation>abgeschlossen; gestört</translation>
+    </message>
+    <message numerus="yes">
+        <source>no SSH session on %n host(s)</source>
+        <translation>
+            <numerusform>keine SSH-Sitzung auf %n Host</numerusform>
+            <numerusform>keine SSH-Sitzung auf %n Hosts</numerusform>
+        </translation>
     </message>
 </context>
 <context>
@@ -31047,10 +31047,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>%1 gespeichert</translation>
     </message>
     <message>
-        <source>Check finished in %3: %1 of %2 hosts responded</source>
-        <translation>Prüfung nach %3 abgeschlossen: %1 von %2 Hosts haben geantwortet</translation>
-    </message>
-    <message>
         <source>Deployment</source>
         <translation>Bereitstellung</translation>
     </message>
@@ -31093,6 +31089,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>in the leader&apos;s details in Monitor</source>
         <translation>in den Details des Leaders im Monitor</translation>
+    </message>
+    <message>
+        <source>Check finished in %3: read %1 of %2 hosts</source>
+        <translation>Prüfung nach %3 beendet: %1 von %2 Hosts gelesen</translation>
     </message>
 </context>
 <context>

@@ -83,13 +83,6 @@
         </translation>
     </message>
     <message numerus="yes">
-        <source>%n host(s) unreachable</source>
-        <translation>
-            <numerusform>%n host unreachable</numerusform>
-            <numerusform>%n hosts unreachable</numerusform>
-        </translation>
-    </message>
-    <message numerus="yes">
         <source>%n check(s) failed</source>
         <translation>
             <numerusform>%n check failed</numerusform>
@@ -199,6 +192,13 @@
         <translation>
             <numerusform>%n invalid secret</numerusform>
             <numerusform>%n invalid secrets</numerusform>
+        </translation>
+    </message>
+    <message numerus="yes">
+        <source>no SSH session on %n host(s)</source>
+        <translation>
+            <numerusform>no SSH session on %n host</numerusform>
+            <numerusform>no SSH session on %n hosts</numerusform>
         </translation>
     </message>
 </context>

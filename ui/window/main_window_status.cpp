@@ -41,11 +41,9 @@ void MainWindow::connectWork()
             [this] { status_->setWork(workLine(workspace_->operations.titles())); });
     connect(&workspace_->operations, &Operations::showRequested, this, [this] { status_->say(State::Off, {}); });
     connect(&workspace_->check, &HostCheck::finished, this, [this](int answered, int hosts, qint64 milliseconds) {
-        status_->say(answered == hosts ? State::Ok : State::Warning,
-                     tr("Check finished in %3: %1 of %2 hosts responded")
-                         .arg(answered)
-                         .arg(hosts)
-                         .arg(durationText(milliseconds)));
+        status_->say(
+            answered == hosts ? State::Ok : State::Warning,
+            tr("Check finished in %3: read %1 of %2 hosts").arg(answered).arg(hosts).arg(durationText(milliseconds)));
     });
     connect(&workspace_->deployment, &Deployment::finished, this, [this] {
         const StepStatus status = statusOf(Step::Deploy, *workspace_);

@@ -109,7 +109,7 @@ StepStatus checkStatus(const Workspace &workspace)
         lost += answer.error && answer.error->kind != ErrorKind::Cancelled ? 1 : 0;
     }
     if (lost > 0)
-        return {State::Problem, Text::tr("%n host(s) unreachable", nullptr, lost)};
+        return {State::Problem, Text::tr("no SSH session on %n host(s)", nullptr, lost)};
     const std::vector<OpenCheck> failed = openChecks(workspace, Verdict::Problem);
     if (const auto current = static_cast<int>(std::ranges::count(failed, false, &OpenCheck::isOutdated)); current > 0)
         return {State::Problem, Text::tr("%n check(s) failed", nullptr, current)};
@@ -219,7 +219,7 @@ StepStatus planStatus(const Workspace &workspace, const ComparedPlan &compared)
 {
     if (!compared.failures.isEmpty())
         return {State::Problem,
-                Text::tr("%n host(s) unreachable", nullptr, static_cast<int>(compared.failures.size()))};
+                Text::tr("no SSH session on %n host(s)", nullptr, static_cast<int>(compared.failures.size()))};
     if (const int blockers = static_cast<int>(compared.plan.blocked.size()) + (compared.error ? 1 : 0); blockers > 0)
         return {State::Problem, Text::tr("%n blocker(s)", nullptr, blockers)};
     if (const auto open = static_cast<int>(workspace.document.openFindings().size()); open > 0)

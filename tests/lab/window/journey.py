@@ -58,7 +58,7 @@ class Journey:
         p.find(BUTTON, "Trust these 4 keys", patience=60)
         p.picture(self.work / "keys.png")
         p.press("Trust these 4 keys")
-        p.await_text("4 of 4 hosts responded", 90)
+        p.await_text("read 4 of 4 hosts", 90)
         p.find(ITEM, "Hosts, OK, 4 hosts, all reached")
         p.picture(self.work / "hosts.png")
         self.tell("every host key was asked about, and every host answered")

@@ -67,7 +67,7 @@ class Questions:
     def charts(self):
         p = self.person
         p.press("Charts")
-        for chart, figure in [("Transactions", r": [1-9]\d"), ("WAL written", "iB/s"), ("Replay lag", r"pg\d: \d")]:
+        for chart, figure in [("Transactions/s", r": [1-9]\d"), ("WAL written", "iB/s"), ("Replay lag", r"pg\d: \d")]:
             p.search(lambda node: node.name == chart and re.search(figure, node.description), f"the writer in {chart}", 60)
         p.await_text("One point per", 10)
         p.picture(self.work / "charts.png")

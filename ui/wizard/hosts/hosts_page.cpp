@@ -155,7 +155,8 @@ void HostsPage::followProject()
 void HostsPage::followReach()
 {
     bool isBlocked = false;
-    for (int row = 0; row < reach_->model()->rowCount(); ++row)
+    // The first row is this computer, whose failed logins the table of hosts reports.
+    for (int row = 1; row < reach_->model()->rowCount(); ++row)
         isBlocked = isBlocked || reach_->model()->hasProblem(row);
     const bool isChecked = isBlocked || (hosts_ > 0 && workspace_.knowledge.checkedAt().isValid());
     reachFold_->setText(isBlocked ? tr("Connectivity: blocked ports") : tr("Connectivity"));
