@@ -182,6 +182,7 @@ def test_a_rotated_owner_is_not_reported_after_its_database_has_left_the_project
     second = {"login": "on", "second-login": "app", "member:app": "on", "set:role": "app"}
     apply(server, {"app": {"login": "off", "owner": "on"}, "app_alt": second})
     apply(server, {"app": {"login": "off"}, "app_alt": second})
+    server.sql("ALTER DATABASE app OWNER TO postgres")
     assert "role-changed" not in findings(server)
 
 

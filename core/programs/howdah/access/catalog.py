@@ -26,7 +26,7 @@ CATALOG_SQL = """SELECT jsonb_build_object(
                     substr(entry, strpos(entry, '=') + 1))
                 FROM pg_db_role_setting LEFT JOIN pg_database ON pg_database.oid = setdatabase, unnest(setconfig) AS entry
                 WHERE setrole = role.oid AND (datname IS NULL OR entry LIKE 'role=%')), '{}'))) FROM pg_authid AS role),
-    'databases', (SELECT jsonb_object_agg(datname, jsonb_build_object('oid', oid::bigint, 'owner', pg_get_userbyid(datdba), 'public', has_database_privilege('public', oid, 'CONNECT')))
+    'databases', (SELECT jsonb_object_agg(datname, jsonb_build_object('oid', oid::bigint, 'public', has_database_privilege('public', oid, 'CONNECT')))
         FROM pg_database WHERE datallowconn AND datconnlimit <> -2))"""
 
 
@@ -59,9 +59,10 @@ class Catalog:
         self.record: Dict[str, Any] = json.loads(json.dumps(self.stored))
         for kind in ("roles", "databases"):
             self.record[kind] = {name: entry for name, entry in self.record[kind].items() if found[kind].get(name, {}).get("oid") == entry["oid"]}
-        owners = {database["owner"] for database in self.databases.values()}  # the project may no longer have the database
+        # A rotated owner keeps LOGIN, also after its database has left the project.
+        rotated = {entry["items"].get("second-login") for entry in self.record["roles"].values()}
         for name, entry in self.record["roles"].items():
-            if ("owner" in entry["items"] or name in owners) and entry["items"].get("login") == "off" and not self.roles[name]["password"]:
+            if ("owner" in entry["items"] or name in rotated) and entry["items"].get("login") == "off" and not self.roles[name]["password"]:
                 self.roles[name]["items"]["login"] = "off"
             entry["items"] = {key: value for key, value in entry["items"].items() if not key.startswith("role:") or key[5:] in self.record["databases"]}
 
