@@ -1,5 +1,6 @@
 #include "core/cluster/incident/incidents.h"
 
+#include "core/base/task_table.h"
 #include "core/cluster/incident/promotion.h"
 
 #include <algorithm>
@@ -148,9 +149,17 @@ std::vector<Incident> incidentsOf(const IncidentSources &sources)
     addRouteGaps(sources.marks, incidents);
     addHostRestarts(sources.marks, incidents);
     for (Incident &incident : incidents) {
+        for (const HostFacts &host : sources.facts) { // an operation is recorded only when it ends
+            for (const RunFact &run : host.operations.runs) {
+                if (run.cluster == sources.cluster && run.since.isValid() && run.since <= incident.from)
+                    incident.operation = QStringLiteral("%1 (%2)").arg(runTitle(run.kind, run.member), run.who);
+            }
+        }
+        // An operation that begins after a power cut is the response to it.
+        const QDateTime latest =
+            incident.cause == Mark::PowerLost ? incident.from : std::max(incident.from, incident.to);
         for (const JournalEntry &entry : sources.operations) {
-            if (entry.kind == JournalEntry::Kind::Asked && entry.from <= std::max(incident.from, incident.to)
-                && incident.from <= entry.to)
+            if (entry.kind == JournalEntry::Kind::Asked && entry.from <= latest && incident.from <= entry.to)
                 incident.operation =
                     entry.who.isEmpty() ? entry.what : QStringLiteral("%1 (%2)").arg(entry.what, entry.who);
         }

@@ -106,7 +106,9 @@ void measure(const PromotionMarks &marks, const JournalMark *cause, qint64 promo
         unrouted = nullptr;
     const qint64 noticed =
         std::min(cause != nullptr ? startOf(*cause) : promoted, unrouted != nullptr ? unrouted->when : promoted);
-    const bool wasBusy = commit > noticed - detectionTime;
+    // A host's last journal entry and a switchover are logged without that delay.
+    const bool isExact = cause != nullptr && (cause->kind < MarkKind::Booted || cause->kind == MarkKind::Switchover);
+    const bool wasBusy = commit > noticed - (isExact ? 5 * second : detectionTime);
     const qint64 start = std::min(wasBusy ? commit : noticed, unrouted != nullptr ? unrouted->when : promoted);
     incident.from = QDateTime::fromMSecsSinceEpoch(start, Qt::UTC);
     incident.isEstimate = cause == nullptr || cause->kind != MarkKind::Switchover;

@@ -20,12 +20,15 @@ bool covers(const EventEntry &entry, const QDateTime &time)
            && time <= end.addSecs(secondsAfter);
 }
 
-/// An incident has precedence over an operation, and a later entry over an earlier one.
+/// An incident has precedence over an operation, unless that began after it and is running. A later entry has it over an earlier one.
 void addObservation(const ClusterEvent &event, std::vector<EventEntry> &entries)
 {
     EventEntry *owner = nullptr;
     for (EventEntry &entry : entries) {
-        if (covers(entry, event.from) && (owner == nullptr || entry.category == owner->category))
+        const bool hasTakenOver = owner != nullptr && entry.category == EventEntry::Category::Run
+                                  && entry.event.from > std::max(owner->event.from, owner->event.to)
+                                  && entry.event.from <= event.from && event.from <= entry.event.to;
+        if (covers(entry, event.from) && (owner == nullptr || entry.category == owner->category || hasTakenOver))
             owner = &entry;
     }
     if (owner == nullptr)

@@ -71,6 +71,16 @@ TEST_F(Incidents, APowerCutOfTheLeaderIsOneEntry)
     EXPECT_EQ(only()["duration_ms"], 32'000);
 }
 
+TEST_F(Incidents, APowerCutIsNotAttributedToTheOperationsBeforeAndAfterIt)
+{
+    failOver(7180);
+    log("pg3", "9000 power-lost 7200");
+    operations_ = {{JournalEntry::Kind::Asked, at(7170), at(7185), {}, "Deployment", "done"},
+                   {JournalEntry::Kind::Asked, at(7225), at(7235), {}, "Failover", "done"}};
+    EXPECT_EQ(only()["duration_ms"], 32'000);
+    EXPECT_TRUE(only()["operation"].isNull());
+}
+
 TEST_F(Incidents, TheLastCommitOfAnIdleClusterIsNotTheStart)
 {
     failOver(5000);
@@ -103,6 +113,16 @@ TEST_F(Incidents, ALossStaysUntilItIsAcknowledgedAndOutlastsTheTimesOfPatroni)
     for (const Incident &incident : incidentsOf({"demo", facts_, history_, marks_, operations_}))
         samples.emplace_back(toJson(incident));
     expectPromised("incidents.txt", samples);
+}
+
+TEST_F(Incidents, AnOutageNamesTheOperationThatIsStillRunning)
+{
+    history_ = {history_.first()};
+    log("lb1", "7215 route-down\n7232 route-up");
+    facts_["pg1"].operations.runs = {{"demo", "restore", {}, "ada@laptop", at(7300)}};
+    EXPECT_TRUE(only()["operation"].isNull());
+    facts_["pg1"].operations.runs.front().since = at(7200);
+    EXPECT_TRUE(only()["operation"].toString().contains("ada@laptop"));
 }
 
 TEST_F(Incidents, ARestoreDoesNotClaimThatNothingWasLost)
@@ -138,6 +158,9 @@ TEST_F(Incidents, ContainTheChangesOfStateThatMonitorHasSeen)
     ASSERT_EQ(entries.size(), 2U);
     EXPECT_TRUE(!entries[0].incident && entries[1].incident);
     EXPECT_TRUE(entries[0].parts.size() == 2 && entries[1].parts.size() == 2);
+
+    sources.journal.push_back({JournalEntry::Kind::Asked, at(7250), at(7270), {}, "Rolling restart", "done"});
+    EXPECT_EQ(eventEntries(incidents(), eventsOf(sources, at(0))).back().parts.size(), 1U);
 }
 
 TEST(JournalMarks, AreReadFromTheMessagesButNotFromTheTextOfAStatement)
