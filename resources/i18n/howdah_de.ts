@@ -18915,10 +18915,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
 <context>
     <name>howdah::WhatIf</name>
     <message>
-        <source>unreachable</source>
-        <translation>nicht erreichbar</translation>
-    </message>
-    <message>
         <source>its state is &quot;%1&quot;</source>
         <translation>sein Zustand ist „%1“</translation>
     </message>
@@ -19037,6 +19033,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>recent commits may be lost, because synchronous_commit is off or local for %1</source>
         <translation>die letzten Commits können verloren gehen, weil synchronous_commit für %1 off oder local ist</translation>
+    </message>
+    <message>
+        <source>Patroni does not list it</source>
+        <translation>Patroni führt es nicht auf</translation>
     </message>
 </context>
 <context>

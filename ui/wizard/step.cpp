@@ -280,6 +280,8 @@ StepStatus deployStatus(const Workspace &workspace)
         return {State::NeedsYou, Text::tr("completed; not healthy")};
     if (end->hasSucceeded())
         return {State::Ok, Text::tr("completed")};
+    if (!end->run && end->error && end->error->kind == ErrorKind::Blocked)
+        return {State::NeedsYou, Text::tr("not started")};
     return {State::Problem, Text::tr("verification failed")};
 }
 

@@ -36,7 +36,7 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
     const std::optional<qint64> lag = electionLag(member);
     CandidateVerdict verdict{member.name, false, {}, lag};
     if (!member.isListed()) {
-        verdict.reason = Words::tr("unreachable");
+        verdict.reason = Words::tr("Patroni does not list it");
         return verdict;
     }
     if (!member.state.acceptsConnections()) {

@@ -191,6 +191,10 @@ void DeployFlow::resume()
         open(*task_);
         return;
     }
+    if (end && !end->run && end->error && end->error->code == u"plan-changed") {
+        reviewNewSteps();
+        return;
+    }
     if (isRefused())
         return;
     resuming_ = true;
