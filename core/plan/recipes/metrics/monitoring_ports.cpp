@@ -35,7 +35,12 @@ PortService serviceOfPort(const PlanContext &context, const Host &host, const Ne
 bool mayListenOn(int port, const PortService &service, const HostFacts &facts)
 {
     const QString text = QString::fromUtf8(facts.file(service.file).content.value_or(Secret()).reveal());
-    return facts.unit(service.unit).active == QLatin1String("active")
+    // etcd listens while it waits for a quorum, and is active only after that.
+    const bool awaitsQuorum = facts.unit(service.unit).active == u"activating"
+                              && std::ranges::any_of(facts.listeners, [&](const Listener &one) {
+                                     return one.port == port && one.process == u"etcd";
+                                 });
+    return (facts.unit(service.unit).active == QLatin1String("active") || awaitsQuorum)
            && (text.contains(QRegularExpression(QStringLiteral(R"(:%1\b)").arg(port)))
                || UnreadSettings(facts, service.unit).isMarked()
                || UnreadSettings(facts, service.unit, UnreadSettings::Of::Program).isMarked());

@@ -153,6 +153,14 @@ TEST(Metrics, a_port_in_use_is_refused)
     EXPECT_THAT(refusalsOf(hosts), HasSubstr("on lb1 are already in use: 8405 by cluster other"));
 }
 
+TEST(Metrics, an_etcd_that_waits_for_its_quorum_may_have_its_port)
+{
+    Simulation hosts = scrapedCluster();
+    hosts.facts["pg2"].units["etcd.service"].active = "activating";
+    hosts.facts["pg2"].listeners.push_back({"0.0.0.0", 2381, "etcd"});
+    EXPECT_TRUE(hosts.plan().blocked.empty()) << refusalsOf(hosts);
+}
+
 TEST(Metrics, a_foreign_unit_of_the_same_name_is_not_replaced)
 {
     Simulation hosts(scrapedProject());
