@@ -29,7 +29,7 @@ class Troubles:
             strip = self.board.strip()
             self.tell(f"etcd stopped on {' and '.join(stopped)}: \"{strip}\"")
             self.board.await_leader("", names, 60)
-            self.person.await_text("The cluster has no leader; clients", 5)
+            self.person.await_text("Clients cannot write", 5)
             primaries = [name for name in names if "f" in self.witness.as_root(
                 name, "sudo -u postgres psql -X -A -t -c 'select pg_is_in_recovery()' 2>/dev/null || true").split()]
             if primaries:

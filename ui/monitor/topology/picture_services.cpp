@@ -101,6 +101,7 @@ BalancerView balancerOf(const ClusterMonitor &monitor, const Host &host, const C
             const MemberView *member = picture.member(name);
             return member != nullptr && !member->leads && (member->listed || picture.isLeaderUnknown);
         }));
+        view.replicas = std::max(view.replicas, view.replicasServing); // a demoted leader is one too
     }
     return view;
 }
