@@ -151,7 +151,8 @@ std::vector<Incident> incidentsOf(const IncidentSources &sources)
     for (Incident &incident : incidents) {
         for (const HostFacts &host : sources.facts) { // an operation is recorded only when it ends
             for (const RunFact &run : host.operations.runs) {
-                if (run.cluster == sources.cluster && run.since.isValid() && run.since <= incident.from)
+                const bool interrupts = taskRow(run.kind).reach != OperationReach::Nothing;
+                if (run.cluster == sources.cluster && interrupts && run.since.isValid() && run.since <= incident.from)
                     incident.operation = QStringLiteral("%1 (%2)").arg(runTitle(run.kind, run.member), run.who);
             }
         }

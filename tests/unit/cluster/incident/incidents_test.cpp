@@ -123,6 +123,8 @@ TEST_F(Incidents, AnOutageNamesTheOperationThatIsStillRunning)
     EXPECT_TRUE(only()["operation"].isNull());
     facts_["pg1"].operations.runs.front().since = at(7200);
     EXPECT_TRUE(only()["operation"].toString().contains("ada@laptop"));
+    facts_["pg1"].operations.runs.front().kind = "backup";
+    EXPECT_TRUE(only()["operation"].isNull());
 }
 
 TEST_F(Incidents, ARestoreDoesNotClaimThatNothingWasLost)
