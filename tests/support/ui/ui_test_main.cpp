@@ -3,6 +3,8 @@
 #include <gtest/gtest.h>
 
 #include <QApplication>
+#include <QDir>
+#include <QSettings>
 #include <QTemporaryDir>
 
 namespace {
@@ -15,6 +17,22 @@ void printWhatMatters(QtMsgType type, const QMessageLogContext &context, const Q
     if (!text.endsWith(QLatin1String("does not support propagateSizeHints()")))
         printMessage(type, context, text);
 }
+
+/// The app remembers choices by project ID, such as read-only mode, and most tests use the same project.
+class StateCleaner final : public testing::EmptyTestEventListener {
+public:
+    explicit StateCleaner(QString folder) : folder_(std::move(folder)) {}
+
+    void OnTestEnd(const testing::TestInfo & /*test*/) override
+    {
+        QSettings().clear();
+        QDir(folder_).removeRecursively();
+        QDir().mkpath(folder_);
+    }
+
+private:
+    QString folder_;
+};
 
 } // namespace
 
@@ -31,5 +49,6 @@ int main(int argc, char **argv)
     QCoreApplication::setApplicationName(QStringLiteral("howdah-test"));
     howdah::ui::applyTheme(howdah::ui::ThemeChoice::Light);
     testing::InitGoogleTest(&argc, argv);
+    testing::UnitTest::GetInstance()->listeners().Append(new StateCleaner(own.path()));
     return RUN_ALL_TESTS();
 }
