@@ -54,10 +54,9 @@ while is_in_use; do
     if [ "$tries" -gt 600 ]; then refuse "process $name is still using $data 10 minutes after $unit was stopped"; fi
     sleep 1
 done
-# Tells templates/replica-layout where the new data directory stores its WAL.
-if [ -L "$data/pg_wal" ]; then ln -sfnT "$(data_part "$data" pg_wal)" "$real.wal-link"; else rm -f "$real.wal-link"; fi
+if [ -L "$data/pg_wal" ]; then record_wal_link "$real"; else rm -f "$real.wal-link"; fi
 kept=$data.before-copy-$(date -u +%Y%m%d-%H%M%S)
 [ ! -e "$kept" ] || refuse "$kept already exists"
 move_data_aside "$data" "${kept#"$data"}"
-mv -T "$fresh" "$data"
+rename_in_parent "$fresh" "$data"
 echo "the old data directory is kept as $kept"

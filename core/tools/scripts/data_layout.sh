@@ -3,6 +3,7 @@
 # PART+SUFFIX, on the same disk. SUFFIX starts with a dot.
 #
 # These functions run as root, and each can be interrupted at any point and repeated. They need "set -e", so do not call them in a condition.
+. core/tools/scripts/safe_paths.sh
 
 layout_error() {
     echo "$1" >&2
@@ -51,12 +52,23 @@ is_owners_link() {
 }
 
 # DIRECTORY LINK PART: replaces the link atomically.
-point_link() {
-    ln -sfnT "$3" "$1/.howdah-link"
-    chown -h --reference="$1" "$1/.howdah-link"
-    mv -T "$1/.howdah-link" "$1/$2"
-    sync "$1" "$(dirname "$1/$2")"
-}
+point_link() (
+    enter_parent "$1/.howdah-link"
+    ln -sfnT "$3" .howdah-link
+    chown -h --reference=. .howdah-link
+    exec 9<.
+    enter_directory "$(dirname "$PWD/$2")"
+    mv -T /proc/self/fd/9/.howdah-link "./${2##*/}"
+    sync /proc/self/fd/9/. .
+)
+
+# DATA: tells templates/replica-layout where a reinitialized member stores its WAL.
+record_wal_link() (
+    [ -L "$1/pg_wal" ] || exit 0
+    part=$(data_part "$1" pg_wal) link=./${1##*/}.wal-link
+    enter_parent "$1"
+    ln -sfnT "$part" "$link"
+)
 
 # DATA LINK: prints why the part cannot be renamed, or nothing: "missing", "mount-point", "nested", "owner" or "shared". LINK "" is DATA itself.
 part_obstacle() (
@@ -103,12 +115,17 @@ suffix_part() (
     if [ ! -d "$part$3" ]; then
         [ "$(stat -c %u "$part")" = "$(stat -L -c %u "$1")" ] || layout_error "howdah-error data-part $part (owner)"
         is_owners_link "$1" "$2" "$part" || layout_error "howdah-error data-part $part (owner)"
-        mv -T "$part" "$part$3"
+        rename_in_parent "$part" "$part$3"
     fi
-    [ -d "$part" ] || mkdir -m 700 "$part"
-    is_empty_directory "$part" || layout_error "both $part and $part$3 contain files; move the one that does not belong to $1 elsewhere"
-    chown -h --reference="$part$3" "$part"
-    sync "$part" "$(dirname "$part")"
+    enter_parent "$part$3"
+    name=${part##*/} parent=${PWD%/}
+    owner=$(stat -c %u:%g "./$name$3")
+    [ -d "./$name" ] || mkdir -m 700 "./$name"
+    cd -P "./$name" || exit
+    [ "$PWD" = "$parent/$name" ] || layout_error "howdah-error data-part $part (owner)"
+    is_empty_directory . || layout_error "both $part and $part$3 contain files; move the one that does not belong to $1 elsewhere"
+    chown "$owner" .
+    sync . ..
     point_link "$1" "$2" "$part$3"
 )
 
@@ -133,7 +150,7 @@ move_data_aside() (
     revert_partial_move "$1"
     if [ -d "$1" ] && [ ! -e "$1$2" ]; then
         refuse_immovable_parts "$1"
-        mv -T "$1" "$1$2"
+        rename_in_parent "$1" "$1$2"
     fi
     [ ! -e "$1" ] || exit 0 # other data has been moved in since
     sync "$(dirname "$1")"
@@ -163,17 +180,17 @@ move_data_in() (
     done
     if [ -n "$links" ]; then
         rm -f "$1.moving-in"
-        (set -C && printf '%s%s\n' "$2" "$links" >"$1.moving-in")
+        printf '%s%s\n' "$2" "$links" | (enter_parent "$copy" && dd of="./${1##*/}.moving-in" conv=excl status=none)
         sync "$1.moving-in" "$(dirname "$1")"
     fi
     for link in $links; do
         part=$(data_part "$copy" "$link")
         part=${part%"$2"}
-        mv -T "$part$2" "$part"
+        rename_in_parent "$part$2" "$part"
         sync "$(dirname "$part")"
         point_link "$copy" "$link" "$part"
     done
-    mv -T "$copy" "$1"
+    rename_in_parent "$copy" "$1"
     sync "$(dirname "$1")"
     revert_partial_move "$1"
 )

@@ -6,4 +6,4 @@
 [ -e "$1" ] || exit 0
 suffix=.before-give-back-$(date -u +%Y%m%dT%H%M%SZ)
 obstacles=$(for link in '' $(data_links "$1"); do part_obstacle "$1" "$link"; done)
-if [ -z "$obstacles" ]; then move_data_aside "$1" "$suffix"; else mv -T "$1" "$1$suffix"; fi
+if [ -z "$obstacles" ]; then move_data_aside "$1" "$suffix"; else rename_in_parent "$1" "$1$suffix"; fi

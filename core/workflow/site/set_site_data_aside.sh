@@ -27,7 +27,7 @@ done
 suffix=.before-copy-$(date -u +%Y%m%d-%H%M%S)
 # Its unarchived WAL and timeline history files belong to the diverged data, and must not reach an archive.
 for work in "$(dirname "$(readlink -f "$data")")" "$(dirname "$(readlink -f "$data/pg_wal")")"; do
-    [ ! -d "$work/wal_transfer_$cluster" ] || mv -T "$work/wal_transfer_$cluster" "$work/wal_transfer_$cluster$suffix"
+    [ ! -d "$work/wal_transfer_$cluster" ] || rename_in_parent "$work/wal_transfer_$cluster" "$work/wal_transfer_$cluster$suffix"
 done
 move_data_aside "$data" "$suffix"
 if [ "$mode" = discard ]; then remove_data_copy "$data" "$suffix"; else echo "the old data directory is kept as $data$suffix"; fi

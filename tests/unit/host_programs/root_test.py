@@ -152,7 +152,7 @@ def test_the_parts_of_postgres_are_moved_and_an_interrupted_move_is_reverted(hos
     call("ln", "-s", space, host.data / "pg_tblspc/16384")
     (host.data / "pg_wal").symlink_to(wal)  # an administrator may have created it as root
     assert host.layout(shell, "move_data_aside", host.data, ".before-restore-1").returncode == 0
-    host.program("mv", f'[ "$3" != {host.data} ] && exec /bin/mv "$@"')
+    host.program("mv", '[ "$3" != ./data ] && exec /bin/mv "$@"')
     assert host.layout(shell, "move_data_in", host.data, ".before-restore-1").returncode != 0 and (wal / "files").exists()
     assert host.layout(shell, "revert_partial_move", host.data).returncode == 0 and not os.listdir(wal) + os.listdir(space)
     (host.bin / "mv").unlink()
@@ -187,6 +187,54 @@ def test_a_link_of_postgres_cannot_move_a_directory_of_root(host, shell):
     assert (host.marker / "file").exists()
 
 
+@needs_root
+@shells
+@pytest.mark.parametrize("command", ["move_data_aside", "suffix_part"])
+def test_a_link_that_changes_after_the_check_cannot_move_a_directory_of_root(host, shell, command):
+    call("mkdir", "-p", host.data, host.home / "disk/marker")
+    call("ln", "-s", host.home / "disk", host.home / "link")
+    call("ln", "-s", host.home / "link/marker", host.data / "pg_wal")
+    (host.marker / "file").mkdir(parents=True)
+    host.program("mv", f'case $2 in *marker) ln -sfnT {host.root} {host.home}/link ;; esac; exec /bin/mv "$@"')
+    host.layout(shell, command, host.data, *["pg_wal"] * (command == "suffix_part"), ".before-restore-1")
+    assert (host.home / "disk/marker.before-restore-1").exists()
+    assert (host.marker / "file").exists() and host.marker.owner() == "root"
+
+
+@needs_root
+@shells
+@pytest.mark.parametrize("source, target, is_renamed", [("data", "own/new", True), ("data", "foreign/new", False), ("foreign/marker", "new", False)])
+def test_a_rename_between_parents_follows_no_link_to_a_directory_of_root(host, shell, source, target, is_renamed):
+    call("mkdir", host.data, host.home / "disk")
+    call("ln", "-s", host.home / "disk", host.home / "own")
+    call("ln", "-s", host.root, host.home / "foreign")
+    host.marker.mkdir()
+    result = host.layout(shell, "rename_between_parents", host.home / source, host.home / target)
+    assert (result.returncode == 0) == is_renamed == (host.home / target).exists()
+
+
+@needs_root
+def test_a_link_that_changes_after_the_check_cannot_create_a_directory_elsewhere(host):
+    (host.bin / "space").mkdir()
+    shutil.chown(host.bin / "space", "postgres")
+    call("ln", "-s", host.bin, host.home / "link")
+    program = f"""
+import os
+from howdah.server import layout, sandbox
+mkdir = os.mkdir
+def change_link_first(*arguments, **options):
+    if os.geteuid() == 0:
+        os.unlink("{host.home}/link")
+        os.symlink("{host.root}", "{host.home}/link")
+    mkdir(*arguments, **options)
+os.mkdir = change_link_first
+sandbox.become_postgres()
+layout.create_copy_directory("{host.home}/link/space", "{host.home}/link/space.restoring")
+"""
+    subprocess.run([sys.executable, "-B", "-c", program], env={"PYTHONPATH": str(CORE / "programs")}, check=True)
+    assert (host.bin / "space.restoring").owner() == "postgres" and not (host.root / "space.restoring").exists()
+
+
 @shells
 def test_a_line_feed_in_a_link_does_not_add_a_part(host, shell):
     call("mkdir", host.data)
@@ -200,18 +248,19 @@ def test_a_line_feed_in_a_link_does_not_add_a_part(host, shell):
 def test_the_dump_directory_of_a_migration_gives_postgres_nothing_else(host, prefix):
     """The directory is replaced by a link as soon as it exists."""
     program = f"""
-import os
+import contextlib, os
 from howdah.migrate import dump
 from howdah.server.sandbox import become_postgres
 dump.MEMBER.data, dump.REQUEST["prefix"] = "{host.data}", "{prefix}"
-os.mkdir = lambda path, mode: os.symlink("{host.private_file()}", path)
+os.mkdir = lambda path, mode, dir_fd: os.symlink("{host.private_file()}", path, dir_fd=dir_fd)
 become_postgres()
-archive = dump.new_archive()
-archive.__enter__()
+with contextlib.suppress(NotADirectoryError):
+    dump.new_archive().__enter__()
 os._exit(0)
 """
+    call("mkdir", host.data)
     subprocess.run([sys.executable, "-B", "-c", program], env={"PYTHONPATH": str(CORE / "programs")}, check=True)
-    assert (host.root / "private").owner() == "root" and os.listdir(host.home) == ["demo_dump"]
+    assert (host.root / "private").owner() == "root" and sorted(os.listdir(host.home)) == ["data", "demo_dump"]
 
 
 def scripts():

@@ -7,6 +7,7 @@
 . core/resource/scripts/originals.sh
 . core/plan/recipes/adoption/old_patroni.sh
 . core/facts/postgres/base_settings.sh
+. core/tools/scripts/safe_paths.sh
 what=$1 old=$2 new=$3 bin=$4 patroni=$5 config=$6 state=$7 role=$8 standbys=$9 staged=${10}
 
 further_obstacles() {
@@ -104,7 +105,7 @@ if [ -e "$old/PG_VERSION" ]; then
     systemctl daemon-reload
     meet "$old"
     remember
-    if ! stop_old || ! mv -T "$old" "$new"; then
+    if ! stop_old || ! rename_between_parents "$old" "$new"; then
         /usr/local/sbin/howdah-give-back
         exit 1
     fi

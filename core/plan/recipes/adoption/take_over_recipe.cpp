@@ -45,7 +45,7 @@ Files wayBack(const PlanContext &context, const Host &host)
                    {QStringLiteral("port"), QString::number(context.project.postgres.port)},
                    {QStringLiteral("state"), take_over::state},
                    {QStringLiteral("unverified"), take_over::unverified},
-                   {QStringLiteral("functions"), hostScript("restore_originals.sh")},
+                   {QStringLiteral("functions"), hostScript("restore_originals.sh") + hostScript("safe_paths.sh")},
                    {QStringLiteral("in_use"), filesInUseAfterGiveBack(context, host).join(QLatin1Char(' '))},
                    {QStringLiteral("unit"), context.paths.patroniUnit()},
                    {QStringLiteral("config"), context.paths.patroniConfig()}};

@@ -13,7 +13,7 @@ from howdah.migrate.servers import SOURCE
 from howdah.process import Stop, output_of, run
 from howdah.server.connection import Server
 from howdah.server.member import MEMBER, program
-from howdah.server.sandbox import as_root
+from howdah.server.sandbox import as_root, create_as_root
 from howdah.server.space import reserve_of
 
 
@@ -45,9 +45,7 @@ def remove_archive(path: str) -> None:
 def new_archive(purpose: str = "dump") -> Iterator[str]:
     path = archive_path(purpose)
     remove_archive(path)
-    with as_root():
-        os.mkdir(path, 0o700)
-        os.chown(path, os.getuid(), os.getgid(), follow_symlinks=False)
+    create_as_root(path, MEMBER.data)
     try:
         yield path
     finally:

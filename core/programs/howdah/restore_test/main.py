@@ -20,7 +20,7 @@ from howdah.restore_test.order import TEST
 from howdah.restore_test.record import Run, end_run, lock_state, new_run, note_interruption, save_run, start_run, unfinished_run
 from howdah.server.layout import clear_directory, copy_directories, has_live_data, links_of, remove_own_directory
 from howdah.server.member import MEMBER
-from howdah.server.sandbox import as_root
+from howdah.server.sandbox import create_as_root
 
 ORDERS = [RESTORE, TEST]
 LEADER, NO_SPACE, NO_ACCESS = 1, 2, 4  # summed up to the rank of a member; the lowest runs a scheduled test
@@ -31,9 +31,7 @@ def create_own_directory() -> None:
     directory = os.path.dirname(MEMBER.copy)
     if not os.path.isdir(os.path.dirname(directory)):
         raise TestFailure("directory", os.path.dirname(directory))
-    with as_root():
-        os.makedirs(directory, 0o700, exist_ok=True)
-        os.chown(directory, os.getuid(), os.getgid(), follow_symlinks=False)
+    create_as_root(directory)
 
 
 def remove_test_data() -> None:

@@ -9,7 +9,7 @@ from typing import Dict, Iterable, List
 
 from howdah.process import Stop
 from howdah.server.member import MEMBER
-from howdah.server.sandbox import as_root
+from howdah.server.sandbox import as_root, create_as_root
 
 
 def links_of(directory: str) -> Dict[str, str]:
@@ -74,12 +74,10 @@ def create_copy_directory(location: str, directory: str) -> None:
     try:
         os.makedirs(directory, 0o700, exist_ok=True)
     except PermissionError:
-        if not os.path.isdir(location) or os.lstat(location).st_uid != os.getuid():
+        if not os.path.isdir(location):
             raise Stop("restore-directory", location)
         try:
-            with as_root():
-                os.mkdir(directory, 0o700)
-                os.chown(directory, os.getuid(), os.getgid(), follow_symlinks=False)
+            create_as_root(directory, location)
         except PermissionError:
             raise Stop("restore-directory", location)
 

@@ -5,6 +5,7 @@ The program is started as root and continues as postgres. It keeps root as its s
 
 import contextlib
 import ctypes
+import errno
 import os
 import pwd
 import re
@@ -46,6 +47,26 @@ def as_root() -> Iterator[None]:
         yield
     finally:
         os.seteuid(os.getuid())
+
+
+def create_as_root(path: str, sibling: str = "") -> None:
+    """Creates a directory for postgres, or gives it an empty one that an interrupted call has left.
+
+    postgres can replace a name in the path with a link at any moment, so the parent is opened first. It must contain `sibling`, a directory
+    of postgres. Without one, the path comes from the project, and its last name must be one that only Howdah uses.
+    """
+    name = os.path.basename(path)
+    with as_root(), contextlib.ExitStack() as opened:
+        parent = os.open(os.path.dirname(path), os.O_RDONLY | os.O_DIRECTORY)
+        opened.callback(os.close, parent)
+        if sibling and os.stat(os.path.basename(sibling), dir_fd=parent).st_uid != os.getuid():
+            raise PermissionError(errno.EPERM, "not a directory of postgres", sibling)
+        with contextlib.suppress(FileExistsError):
+            os.mkdir(name, 0o700, dir_fd=parent)
+        directory = os.open(name, os.O_RDONLY | os.O_DIRECTORY | os.O_NOFOLLOW, dir_fd=parent)
+        opened.callback(os.close, directory)
+        if not os.listdir(directory):
+            os.fchown(directory, os.getuid(), os.getgid())
 
 
 def mount_table() -> Dict[str, int]:

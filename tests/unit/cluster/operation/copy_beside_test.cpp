@@ -20,6 +20,7 @@ protected:
     {
         writeProgram(host_.path(), "systemctl", "echo \"$*\" >>" + host_.filePath("log").toUtf8() + "\n");
         writeProgram(host_.path(), "runuser", "shift 3\nexec \"$@\"\n");
+        writeProgram(host_.path(), "id", "echo 1000\n"); // root renames only directories of postgres
         free(1000);
         EXPECT_TRUE(QDir().mkpath(data() + "/pg_tblspc"));
         EXPECT_TRUE(QDir().mkpath(data() + "/pg_wal"));

@@ -5,8 +5,5 @@
 systemctl -q disable "$3"
 sync -f /etc/systemd/system # on another filesystem than the data: a power cut must not keep only the rename
 [ ! -d "$data" ] || remove_data_copy "$data" .restoring # a leftover would hide KEPT from recover
-if [ -L "$data/pg_wal" ]; then # where replica-layout looks for it, if the member has to be reinitialized
-    ln -sfnT "$(data_part "$data" pg_wal)" "$data.wal-link"
-    chown -h --reference="$data" "$data.wal-link"
-fi
+record_wal_link "$data"
 move_data_aside "$data" "${kept#"$data"}"

@@ -33,6 +33,7 @@ struct Disks {
         copySuffix = restoredCopy(data, order).mid(data.size());
         writeProgram(folder.path(), "systemctl", R"([ "$2" != is-active ])");
         writeProgram(folder.path(), "sync", ":");
+        writeProgram(folder.path(), "id", "echo 1000"); // root renames only directories of postgres
         for (const char *program : {"mv", "mkdir", "rm"})
             writeProgram(folder.path(), program, interruptible);
         create({}, "old");
