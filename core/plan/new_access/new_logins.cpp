@@ -134,7 +134,8 @@ public:
             // The pooler enforces the networks of such a user, whose other rules name them too.
             const bool isPoolers = line && isUserRule(text) && !line->options.filter(u"clientcert=").isEmpty();
             if (line)
-                rules_.push_back({text, *line, originOf(line->address), line->method != u"reject" && !isPoolers});
+                rules_.push_back({text, *line, originOf(line->address),
+                                  line->method != u"reject" && line->method != u"peer" && !isPoolers});
         }
     }
 
@@ -270,9 +271,10 @@ public:
                 own.push_back({{login}, {database}, known->second});
         }
         for (NewLogins &found : own) {
-            found.isPrivileged = isPrivileged && std::ranges::any_of(found.sources, [&](const NewSource &source) {
-                                     return source.way != NewSource::Way::Any || !wasAccepted(former, source);
-                                 });
+            found.isPrivileged =
+                isPrivileged && std::ranges::any_of(found.sources, [&](const NewSource &source) {
+                    return !source.isInternal && (source.way != NewSource::Way::Any || !wasAccepted(former, source));
+                });
             const auto same = std::ranges::find_if(all, [&](const NewLogins &other) {
                 return std::tie(other.databases, other.sources, other.isPrivileged)
                        == std::tie(found.databases, found.sources, found.isPrivileged);
@@ -320,7 +322,7 @@ private:
         for (const Origin &origin : origins) {
             const LoginVerdict was = before_.judge(before, origin);
             const LoginVerdict is = after_.judge(after, origin);
-            const unsigned ways = is.possible & ~was.certain & (after_.isOwnOrigin(origin) ? passwordlessWay : ~0U);
+            const unsigned ways = is.possible & ~was.certain;
             if (ways == 0 || was == is || isFilledBySubnets(origin, origins))
                 continue;
             using enum NewSource::Way;
@@ -328,13 +330,15 @@ private:
                                    (ways & passwordlessWay) != 0 ? WithoutPassword
                                    : (ways & anyWay) != 0        ? Any
                                                                  : WithoutTls,
-                                   (is.certain & ~was.possible & ways) != 0};
+                                   (is.certain & ~was.possible & ways) != 0,
+                                   after_.isOwnOrigin(origin) && (ways & passwordlessWay) == 0};
             if (std::ranges::none_of(sources, [&](const NewSource &wider) {
                     return wider.way == source.way && wider.isCertain == source.isCertain
                            && isWithinOrigin(origin, originOf(wider.address));
                 }))
                 sources.push_back(source);
         }
+        std::ranges::stable_sort(sources, {}, &NewSource::isInternal);
         return sources;
     }
 

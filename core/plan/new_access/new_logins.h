@@ -21,7 +21,8 @@ struct NewSource {
     enum class Way { Any, WithoutTls, WithoutPassword };
     QString address; ///< a network, or a name in a rule; "" = the local socket
     Way way = Way::Any;
-    bool isCertain = true; ///< false: it depends on a host name, a pattern or a file that only the server can resolve
+    bool isCertain = true;   ///< false: it depends on a host name, a pattern or a file that only the server can resolve
+    bool isInternal = false; ///< a member or its loopback address, with a password
     bool operator==(const NewSource &) const = default;
 };
 
@@ -33,8 +34,7 @@ struct NewLogins {
     bool isPrivileged = false; ///< they can act as a superuser or replicate, and were rejected from one of the sources
 };
 
-/// Not listed: logins with a password from the members and their loopback addresses, and Patroni's own roles from any member, even through
-/// its load balancer. Pure.
+/// Internal sources are never privileged. Not listed: peer authentication, which needs an account of that name on the member. Pure.
 [[nodiscard]] std::vector<NewLogins> newLogins(const LoginPolicy &before, const LoginPolicy &after);
 
 /// Whether it is a superuser, a member of one, a replication role, or Patroni's rewind role.

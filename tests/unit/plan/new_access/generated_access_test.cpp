@@ -20,7 +20,8 @@ const QStringList logins{"postgres", "replicator", "rewinder", "app", "shop", "w
 const QString balancer = "127.1.0.9";
 // The last two networks fill the one before them. Each has a client that is in none of its subnets.
 const QStringList networks{"127.10.0.0/16", "127.10.5.0/24", "127.20.0.0/24", "127.20.0.0/25", "127.20.0.128/25"};
-const QStringList clients{"127.10.0.1", "127.10.5.1", "127.20.0.1", "127.20.0.129", "127.30.0.1", balancer};
+const QStringList clients{"127.10.0.1", "127.10.5.1", "127.20.0.1", "127.20.0.129",
+                          "127.30.0.1", balancer,     "127.1.0.1",  "127.0.0.1"};
 
 bool isIn(const QString &address, const QString &network)
 {
@@ -151,7 +152,7 @@ void compare(const std::vector<NewLogins> &named, std::set<Attempt> gained)
                         return std::get<0>(one) == login && std::get<1>(one) == database
                                && isIn(std::get<2>(one), source.address);
                     };
-                    EXPECT_TRUE(std::ranges::any_of(all, isNamed) || source.address == "::/0")
+                    EXPECT_TRUE(std::ranges::any_of(all, isNamed) || source.address.startsWith("::"))
                         << "not new: " << (login + ' ' + database + ' ' + source.address).toStdString();
                     std::erase_if(gained, isNamed);
                 }
