@@ -67,7 +67,9 @@ QByteArray collectorScript(const Project &project, const Host &host, const Colle
         inputs.units.join(QLatin1Char(' ')),
         QLatin1String(isMember && !host.tags.noFailover && project.patroni.watchdog == WatchdogMode::Required
                           ? ClusterPaths::watchdog
-                          : "")};
+                          : ""),
+        isBalancer ? inputs.haproxyConfig : QString(),
+        QStringLiteral("%1 %2").arg(project.haproxy.primaryPort).arg(project.haproxy.replicaPort)};
     for (QString &argument : arguments)
         argument = shellQuoted(argument);
     return QStringLiteral("#!/bin/sh\n# Written by Howdah.\nset -- %1 \"$@\"\n%2")
@@ -106,7 +108,7 @@ std::vector<CollectorFile> collectorFiles(const Project &project, const Host &ho
 QStringList collectorTimers(const Project &project, const Host &host)
 {
     QStringList timers{collectorTimer(project.cluster, slowCollector)};
-    if (host.has(Role::Postgres) || (host.has(Role::Haproxy) && (hasPooler(project) || hasVirtualIp(project))))
+    if (host.has(Role::Postgres) || host.has(Role::Haproxy))
         timers.prepend(collectorTimer(project.cluster, fastCollector));
     return timers;
 }

@@ -23,6 +23,7 @@ struct CollectorInputs {
     QString binDirectory;     ///< of psql; "" = the newest that is installed
     QStringList certificates; ///< the PEM files whose expiry is reported; none without TLS
     QStringList units{};      ///< that must be enabled at boot
+    QString haproxyConfig{};
 };
 
 /// The path of the script.

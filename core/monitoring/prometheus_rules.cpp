@@ -126,6 +126,8 @@ std::vector<RuleFields> expectedCollectorParts(const Project &project)
             hostsWhere(project, [](const Host &host) { return host.has(Role::Postgres) || host.has(Role::Etcd); }),
             600);
     const QString balancers = hostsWhere(project, [](const Host &host) { return host.has(Role::Haproxy); });
+    if (!project.withRole(Role::Haproxy).empty())
+        add(QStringLiteral("balancer"), balancers, 90);
     if (hasPooler(project))
         add(QStringLiteral("pooler"), balancers, 90);
     if (hasVirtualIp(project))

@@ -5,6 +5,7 @@
 # shellcheck disable=SC2015 # "A && B || continue" continues in both cases, as it should
 #
 # The part of Howdah's fact script that asks the services; facts.sh, which includes it, says how both work.
+. core/tools/scripts/closed_servers.sh
 . core/tools/scripts/etcdctl.sh
 . core/tools/scripts/find_socket.sh
 . core/tools/scripts/pgbackrest.sh
@@ -238,28 +239,12 @@ proxy_statistics() {
     done <"$proxy_config"
 }
 
-# The servers in HAProxy's file that take no connection from here: its own checks ask Patroni, on another port.
-closed_servers() {
-    while read -r first server at _; do
-        case $first/$at in server/*:*) printf '%s %s\n' "$server" "$at" ;; esac
-    done <"$proxy_config" | sort -u | {
-        while read -r server at; do
-            port=${at##*:}
-            at=${at%:*}
-            at=${at#[}
-            # shellcheck disable=SC2016
-            bounded 3 bash -c 'exec 3<>"/dev/tcp/$1/$2"' connect "${at%]}" "$port" || printf '%s\n' "$server" &
-        done
-        wait
-    }
-}
-
 # Each connection makes a member start a backend, and a load balancer is polled every two seconds. So a test that found no closed server is valid
 # for five seconds.
 test_servers() {
     IFS=. read -r uptime _ </proc/uptime
     if [ -d "$shell_dir" ] && read -r expires <"$shell_dir/servers-open" && [ "$uptime" -lt "$expires" ]; then return; fi
-    closed=$(closed_servers)
+    closed=$(closed_servers "$proxy_config")
     if [ -n "$closed" ]; then printf '%s\n' "$closed"; elif [ -d "$shell_dir" ]; then echo "$((uptime + 5))" >"$shell_dir/servers-open"; fi
 }
 

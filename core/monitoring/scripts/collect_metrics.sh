@@ -2,11 +2,13 @@
 # shellcheck disable=SC2034 # the parts of the fact script read some of the variables
 # shellcheck disable=SC2031 # each part sets up its own session
 # DIRECTORY CLUSTER PORT BIN-DIRECTORY MEMBERS TEST-STATE LOCATION-1 LOCATION-2 CERTIFICATES POOLERS VIRTUAL-IP KEEPALIVED-UNIT UNITS
-# WATCHDOG fast|slow: writes one file for each part to node_exporter's textfile DIRECTORY. A setting is empty if the host does not have that service or repository.
-# MEMBERS are separated by commas, UNITS, CERTIFICATES and POOLERS (PORT:SOCKET-DIRECTORY) by spaces.
+# WATCHDOG HAPROXY-CONFIG HAPROXY-PORTS fast|slow: writes one file for each part to node_exporter's textfile DIRECTORY.
+# A setting is empty if the host does not have that service or repository.
+# MEMBERS are separated by commas, UNITS, CERTIFICATES, HAPROXY-PORTS and POOLERS (PORT:SOCKET-DIRECTORY) by spaces.
 #
 # Root reads the restore test's records and owns DIRECTORY. psql and pgBackRest run as postgres through setpriv, which, unlike runuser and
 # sudo, opens no PAM session and logs nothing. DIRECTORY is in /run and is the only place that is written, so a full disk does no harm.
+. core/tools/scripts/closed_servers.sh
 . core/tools/scripts/psql_read_only.sh
 . core/tools/scripts/find_psql.sh
 . core/tools/scripts/pgbackrest.sh
@@ -18,7 +20,7 @@
 live=1 patience=5 wanted_databases=always check_seconds=90
 . core/facts/member/member.sh
 directory=$1 cluster=$2 port=$3 bin_directory=$4 members=$5 test_state=$6 location1=$7 location2=$8 certificates=$9
-poolers=${10} virtual_ip=${11} keepalived=${12} units=${13} watchdog=${14} speed=${15-}
+poolers=${10} virtual_ip=${11} keepalived=${12} units=${13} watchdog=${14} haproxy_config=${15} haproxy_ports=${16} speed=${17-}
 postgres_port=$port socket_directory=/var/run/postgresql
 as_postgres() { setpriv --reuid=postgres --regid=postgres --init-groups "$@"; }
 
@@ -128,6 +130,16 @@ pooler_part() {
     done
 }
 
+# HAProxy's own metrics show neither of these faults.
+balancer_part() {
+    bounded() { timeout -k 1 "$@"; }
+    closed_servers "$haproxy_config" | sort -u | sed 's/.*/howdah_balancer_server_closed{member="&"} 1/'
+    for listen_port in $haproxy_ports; do
+        listeners=$(bounded 10 ss -Hltnp "sport = :$listen_port") || return
+        case $listeners in *haproxy*) ;; *) echo "howdah_balancer_port_unbound{port=\"$listen_port\"} 1" ;; esac
+    done
+}
+
 virtual_ip_part() {
     held=$(ip -o addr show to "$virtual_ip") || return
     echo "howdah_virtual_ip_held $((${#held} > 0))"
@@ -168,6 +180,7 @@ fast)
     start sql "$port" sql_part
     start member "$port" member_part
     start restore_test "$location1" restore_test_part
+    start balancer "$haproxy_config" balancer_part
     start pooler "$poolers" pooler_part
     start virtual_ip "$virtual_ip" virtual_ip_part
     ;;

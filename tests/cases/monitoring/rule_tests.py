@@ -95,7 +95,8 @@ def healthy_cluster() -> Series:
         found.update(healthy_member(host))
     found.update({pooler(metric): value for metric, value in dict(
         up=1, active_clients=100, waiting_clients=0, wait_seconds=0, max_clients=2000, paused=0).items()})
-    found.update({fact("lb1", "collector_timestamp_seconds", part="pooler"): now, **keepalived("lb1", 1)})
+    found.update({fact("lb1", "collector_timestamp_seconds", part="pooler"): now, fact("lb1", "collector_timestamp_seconds", part="balancer"): now,
+                  **keepalived("lb1", 1)})
     return found
 
 
@@ -259,6 +260,10 @@ def service_cases() -> List[Case]:
         fault("HAProxy is down", down("lb1", "haproxy"), MINUTE, "balancer problem host=lb1"),
         fault("the only load balancer is lost", down("lb1"), MINUTE, "balancer problem host=lb1", "host-not-reached warning host=lb1"),
         fault("one of two load balancers is lost", {**down("lb1"), series("haproxy", "pg3", "up"): 1}, MINUTE, "host-not-reached warning host=lb1"),
+        fault("a firewall blocks PostgreSQL", {fact("lb1", "balancer_server_closed", member="pg2"): 1}, MINUTE, "balancer problem host=lb1 member=pg2"),
+        Case("the port of a stopped server", during(FAULT, FAULT + 80, {fact("lb1", "balancer_server_closed", member="pg2"): 1, sql("pg2", "up"): 0}),
+             {FAULT + 70: ["no-connections problem host=pg2"]}),
+        fault("the read-only port is not bound", {fact("lb1", "balancer_port_unbound", port="5001"): 1}, MINUTE, "balancer problem host=lb1 port=5001"),
         fault("no backend for writes", {active_servers("primary"): 0}, MINUTE, "balancer problem host=lb1 proxy=primary"),
         fault("no backend for reads", {active_servers("replicas"): 0}, 2 * MINUTE, "out-of-rotation warning host=lb1"),
     ]

@@ -424,6 +424,22 @@ groups:
     annotations:
       summary: "HAProxy on {{ $labels.host }} has had no server for the read/write port for at least 1 minute, although there is a leader."
       next_step: "Check that this host can reach Patroni and PostgreSQL on the leader. howdahctl status shows the last health check."
+  - alert: balancer
+    expr: |
+      max by (cluster, host, member) (howdah_balancer_server_closed{job="demo-node"})
+      and on (cluster, member) label_replace(howdah_postgres_up{job="demo-node"} == 1, "member", "$1", "host", "(.*)")
+    for: 1m
+    labels: {severity: problem}
+    annotations:
+      summary: "{{ $labels.host }} has been unable to connect to PostgreSQL on {{ $labels.member }} for at least 1 minute. Client connections hang."
+      next_step: "Allow connections from this load balancer to the PostgreSQL port of that member."
+  - alert: balancer
+    expr: max by (cluster, host, port) (howdah_balancer_port_unbound{job="demo-node"}) and on (cluster, host) up{job="demo-haproxy"} == 1
+    for: 1m
+    labels: {severity: problem}
+    annotations:
+      summary: "HAProxy on {{ $labels.host }} has not been listening on port {{ $labels.port }} for at least 1 minute."
+      next_step: "Check its log with howdahctl logs --of haproxy, then deploy again."
   - alert: out-of-rotation
     expr: |
       max by (cluster, host) (haproxy_backend_active_servers{job="demo-haproxy", proxy="replicas"}) == 0
@@ -923,6 +939,8 @@ groups:
           unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="repo1"} < 600) or
         (up{job="demo-node", host=~"pg1|pg2|pg3"} == 1
           unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="certificates"} < 600) or
+        (up{job="demo-node", host=~"lb1"} == 1
+          unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="balancer"} < 90) or
         (up{job="demo-node", host=~"lb1"} == 1
           unless on (cluster, host) howdah:collector_age_seconds{cluster="demo", part="pooler"} < 90) or
         (up{job="demo-node", host=~"lb1"} == 1

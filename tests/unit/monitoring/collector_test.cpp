@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include <QFile>
+#include <QTcpServer>
 #include <QTemporaryDir>
 
 namespace howdah::test::collector_test {
@@ -31,9 +32,6 @@ TEST(CollectorFiles, DependOnWhatAHostRuns)
     EXPECT_TRUE(
         collectorFiles(project, project.hosts[3], {}).front().content.contains("6432:/run/pgbouncer_demo@primary"));
     EXPECT_FALSE(files.front().content.contains("10.1.0.50"));
-    project.pooler = {};
-    project.haproxy = {};
-    EXPECT_EQ(collectorTimers(project, project.hosts[3]), QStringList{"collector_slow_demo.timer"});
 }
 
 class CollectorScript : public testing::Test {
@@ -46,7 +44,7 @@ protected:
             Command::script(hostScript("collect_metrics.sh"),
                             {folder.filePath("out"), "demo", "5432", folder.path(), "pg1,pg2", folder.path(), "here",
                              secondLocation, "", poolers, virtualIp, "keepalived_demo.service", "a.service b.service",
-                             folder.filePath("watchdog"), speed});
+                             folder.filePath("watchdog"), haproxyConfig, "5000 5001", speed});
         const ScriptRun ran = runHere(command, {}, folder.path());
         EXPECT_EQ(ran.status, 0) << ran.err.toStdString();
     }
@@ -66,6 +64,7 @@ protected:
     QTemporaryDir folder;
     QString poolers;
     QString virtualIp;
+    QString haproxyConfig;
 };
 
 TEST_F(CollectorScript, TellsAFailedLoginFromAFailedQuery)
@@ -121,6 +120,21 @@ echo complete
     poolers.clear();
     run("fast");
     EXPECT_FALSE(QFile::exists(folder.filePath("out/pooler.prom")));
+}
+
+TEST_F(CollectorScript, ReportsAClosedServerPortAndAnUnboundPort)
+{
+    QTcpServer server;
+    ASSERT_TRUE(server.listen(QHostAddress::LocalHost));
+    const QByteArray port = QByteArray::number(server.serverPort());
+    writeProgram(folder.path(), "haproxy.cfg",
+                 "server pg1 127.0.0.1:" + port + "\nserver pg2 127.0.0.2:" + port + "\n");
+    haproxyConfig = folder.filePath("haproxy.cfg");
+    writeProgram(folder.path(), "psql", "true\n");
+    writeProgram(folder.path(), "ss", "case $2 in *5000) echo haproxy ;; *) echo nginx ;; esac\n");
+    run("fast");
+    EXPECT_THAT(metrics("balancer"), testing::StartsWith("howdah_balancer_server_closed{member=\"pg2\"} 1\n"
+                                                         "howdah_balancer_port_unbound{port=\"5001\"} 1\n#"));
 }
 
 TEST_F(CollectorScript, DoesNotGuessWhoHoldsTheVirtualIp)

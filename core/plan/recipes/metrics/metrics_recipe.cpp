@@ -68,8 +68,11 @@ CollectorInputs collectorInputsOf(const PlanContext &context, const Host &host)
     CollectorInputs inputs{context.platformOf(host).binDir, {}};
     for (const ClusterService *service : servicesOn(context.project, host))
         inputs.units << service->units(context.project);
-    if (inputs.units.removeOne(packagedHaproxy().unit))
-        inputs.units << haproxyInstance(cluster, context.factsOf(host)).unit;
+    if (inputs.units.removeOne(packagedHaproxy().unit)) {
+        const HaproxyInstance instance = haproxyInstance(cluster, context.factsOf(host));
+        inputs.units << instance.unit;
+        inputs.haproxyConfig = instance.config;
+    }
     if (!context.project.security.tls)
         return inputs;
     for (const auto &[role, service] : {std::pair{Role::Postgres, "postgres"}, std::pair{Role::Etcd, "etcd"}}) {
