@@ -24,6 +24,7 @@
 #include "core/plan/recipes/patroni/slot_removal.h"
 #include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
+#include "core/plan/recipes/pgbackrest/former_ciphers.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pooler/pooler_recipe.h"
@@ -201,7 +202,8 @@ void askForBackups(const Project &project, FactRequest &request)
     if (project.backup.type != RepositoryType::None) {
         request.files << QLatin1String(ClusterPaths::pgbackrestConfig) << QLatin1String(ClusterPaths::pgbackrestHere)
                       << QLatin1String(ClusterPaths::spareWal) << QLatin1String(ClusterPaths::leadsHere)
-                      << QLatin1String(ClusterPaths::maintenanceSession) << paths.backupLogRotation();
+                      << QLatin1String(ClusterPaths::maintenanceSession) << paths.backupLogRotation()
+                      << formerCipherIndex(project.cluster);
         for (const Repository &repository : {repositoryOf(project, 1), repositoryOf(project, 2)}) {
             request.files << repositoryFilePaths(repository)
                           << ClusterPaths::unitFile(repository.service(project.cluster));

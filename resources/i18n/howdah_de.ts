@@ -14406,10 +14406,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Verschlüsselungseinstellungen von %1 aufbewahren</translation>
     </message>
     <message>
-        <source>Only the present members keep their passphrase, so keep the present recovery kit too.</source>
-        <translation>Nur die jetzigen Mitglieder bewahren deren Passphrase auf; behalten Sie daher auch das jetzige Wiederherstellungspaket.</translation>
-    </message>
-    <message>
         <source>leaves the existing backups in %1, where they no longer expire</source>
         <translation>lässt die vorhandenen Backups in %1 zurück, wo sie nicht mehr ablaufen</translation>
     </message>
@@ -14468,6 +14464,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>unless you have done so, run REASSIGN OWNED in that database</source>
         <translation>führen Sie in dieser Datenbank REASSIGN OWNED aus, falls noch nicht geschehen</translation>
+    </message>
+    <message>
+        <source>Copy the encryption settings of former backups</source>
+        <translation>Verschlüsselungseinstellungen früherer Backups kopieren</translation>
+    </message>
+    <message>
+        <source>Only the members keep their passphrase, so keep the present recovery kit too.</source>
+        <translation>Nur die Mitglieder bewahren deren Passphrase auf. Behalten Sie daher auch das jetzige Wiederherstellungspaket.</translation>
     </message>
 </context>
 <context>

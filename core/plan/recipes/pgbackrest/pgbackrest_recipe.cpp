@@ -2,6 +2,7 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
+#include "core/plan/recipes/pgbackrest/former_ciphers.h"
 #include "core/plan/recipes/recipes.h"
 
 #include "core/base/task_table.h"
@@ -400,6 +401,7 @@ void planBackups(const PlanContext &context, PlanBuilder &plan)
             planNoSchedule(context, *host, plan);
         return;
     }
+    planFormerCiphers(context, plan);
     if (mayBeStandbySite(context)) {
         planStandbyStanza(context, *context.leader, plan);
     } else {

@@ -53,7 +53,7 @@ void keepFormerBackups(const PlanContext &context, const Host &host, const Repos
     const QString directory = formerCipherDirectory(cluster, wanted.number, former.path);
     step.add(Act::always(
         PlanText::tr("Keep the encryption settings of %1").arg(locationText(former)),
-        {Command::script(hostScript("keep_former_cipher.sh"), {cluster, QString::number(wanted.number), directory})
+        {Command::script(hostScript("keep_former_cipher.sh"), {cluster, directory, QString::number(wanted.number)})
              .shownAs(QStringLiteral("grep repo%1-cipher /etc/pgbackrest.conf >").arg(wanted.number) + directory
                       + QStringLiteral("/cipher.conf"))}));
     if (&host != context.leader)
@@ -64,7 +64,7 @@ void keepFormerBackups(const PlanContext &context, const Host &host, const Repos
     const Advice keep =
         former.passphrase.isEmpty()
             ? QString()
-            : PlanText::tr("Only the present members keep their passphrase, so keep the present recovery kit too.");
+            : PlanText::tr("Only the members keep their passphrase, so keep the present recovery kit too.");
     step.note(
         {{PlanText::tr("leaves the existing backups in %1, where they no longer expire").arg(locationText(former)),
           joinAdvice(

@@ -94,6 +94,22 @@ TEST(Repositories, ANewKeyIsTestedAndANewPassphraseIsRefused)
     EXPECT_TRUE(plan.blocked.front().hint.contains("backup.second.path"));
 }
 
+TEST(Repositories, AMemberGetsTheFormerPassphrasesThatItLacks)
+{
+    Simulation simulation = converged(fullProject());
+    const QByteArray index =
+        "repo1%2Fold/cipher.conf:repo1-cipher-pass=former\nrepo1%2Fold/cipher.conf:archive-copy=y\n"
+        "repo1/../other/cipher.conf:repo1-cipher-pass=other\n";
+    for (const char *member : {"pg1", "pg2"})
+        simulation.facts[member].files["/etc/howdah/prod/former/index"] = {.kind = FileKind::File,
+                                                                           .content = Secret(index)};
+    const Plan plan = simulation.plan();
+    ASSERT_EQ(plan.steps.size(), 1U);
+    EXPECT_EQ(plan.steps.front().id, "pg3/former-ciphers");
+    ASSERT_EQ(plan.steps.front().changes.size(), 1U);
+    EXPECT_EQ(plan.steps.front().changes.front().commands.front().input(), "repo1-cipher-pass=former\n");
+}
+
 TEST(Repositories, BlockIncrementalAndSftpRequireARecentPgbackrestOnEveryMember)
 {
     Simulation simulation = converged(fullProject());
