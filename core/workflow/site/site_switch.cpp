@@ -187,6 +187,10 @@ Plan SiteSwitchWorkflow::plan(const Snapshot &snapshot) const
     addDemotion(plan, from, to);
     addPromotion(plan, to, false);
     addFollowing(plan, from, to);
+    if (from.site.role == SiteRole::Primary && from.hasLeader()) {
+        const Change comparison = compareWithFork(from.project, from.status.leader, from.facts);
+        addSiteStep(plan, from.status.leader, "compare", comparison.summary, {}).changes = {comparison};
+    }
     return plan;
 }
 
@@ -225,6 +229,8 @@ Outcome SiteSwitchWorkflow::verify(const Prepared &prepared, const RunReport &re
                                    const std::stop_token &stop)
 {
     if (std::optional<Error> failure = failureOf(report)) {
+        if (failure->code == u"commits-lost")
+            return {failure};
         failure->hint =
             joinAdvice({failure->hint,
                         report.undo == RunReport::Undo::Done
@@ -236,6 +242,13 @@ Outcome SiteSwitchWorkflow::verify(const Prepared &prepared, const RunReport &re
     const auto [from, to] = sitesOf({prepared.project, {}, session.poll(stop), {}, {}});
     Outcome outcome{std::nullopt, WorkflowText::tr("the primary site is %1, and the standby site is %2")
                                       .arg(to.project.cluster, from.project.cluster)};
+    if (const SiteView former = sitesOf({prepared.project, {}, prepared.facts, {}, {}}).first;
+        former.site.role == SiteRole::Primary && former.hasLeader() && !prepared.plan.steps.empty()
+        && to.site.role == SiteRole::Primary) {
+        if (const QString doubt = doubtAboutSwitchover(former.project, former.status.leader, former.facts, from.facts);
+            !doubt.isEmpty())
+            outcome.summary += QStringLiteral("; ") + doubt;
+    }
     QStringList open;
     std::ranges::transform(report.warnings, std::back_inserter(open),
                            [](const Error &error) { return describe(error); });

@@ -35,7 +35,7 @@ TEST_F(Sites, ASwitchPromotesOnlyAfterAllWalIsReplayed)
     const Plan plan = switchTo("west");
     ASSERT_TRUE(plan.blocked.empty()) << plan.blocked.front().what.toStdString();
     EXPECT_EQ(siteStepsOf(plan), "pg1/checkpoint pg1/demote pg1/position pg4/promote pg1/resume pg1/follow pg2/follow "
-                                 "pg3/follow pg1/finish");
+                                 "pg3/follow pg1/finish pg1/compare");
     EXPECT_TRUE(waitsFor(plan, "pg4/promote", "pg1/position"));
     EXPECT_FALSE(plan.find("pg1/demote")->undo.empty());
     EXPECT_TRUE(plan.find("pg4/promote")->endsUndo);
