@@ -45,6 +45,7 @@ howdah_unit_tests(record LIBS howdah_plan_fixtures)
 howdah_unit_tests(workflow LIBS howdah_kit howdah_plan_fixtures LABELS threads)
 howdah_unit_tests(history LIBS howdah_history howdah_test_support LABELS threads)
 target_sources(unit_history PRIVATE unit/cluster/live_cluster.cpp)
+target_sources(unit_workflow PRIVATE unit/cluster/live_cluster.cpp)
 howdah_unit_tests(run LIBS howdah_run howdah_test_support LABELS threads)
 # The program as a whole, beside which these tests lie.
 howdah_unit_tests(howdahctl LIBS howdah_record howdah_remote howdah_tls howdah_test_support LABELS loopback)

@@ -5,7 +5,7 @@
 #include "core/base/text_only.h"
 #include "core/cluster/alerts/alerts.h"
 #include "core/cluster/journal/host_history.h"
-#include "core/cluster/status/await_healthy.h"
+#include "core/cluster/status/unhealthy_text.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"

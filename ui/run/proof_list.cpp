@@ -2,7 +2,7 @@
 
 #include "core/base/moment.h"
 #include "core/cluster/config/setting_text.h"
-#include "core/cluster/status/await_healthy.h"
+#include "core/cluster/status/unhealthy_text.h"
 #include "ui/widgets/text.h"
 
 #include <QCoreApplication>

@@ -18,6 +18,7 @@ public:
     [[nodiscard]] bool isInArchiveRecovery() const { return is(u"in archive recovery"); }
     [[nodiscard]] bool acceptsConnections() const { return isHealthy() || isInArchiveRecovery(); }
     [[nodiscard]] bool isStarting() const { return is(u"starting"); }
+    [[nodiscard]] bool isCatchingUp() const { return isStarting() || isInArchiveRecovery(); }
     [[nodiscard]] bool isBeingCreated() const { return is(u"creating replica"); }
     [[nodiscard]] bool isStopped() const { return is(u"stopped"); }
     /// A start, a restart, a stop or a bootstrap.

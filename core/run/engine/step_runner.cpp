@@ -1,7 +1,7 @@
 #include "core/run/engine/step_runner.h"
 
-#include "core/base/pause.h"
 #include "core/run/engine/command_runner.h"
+#include "core/run/engine/run_wait.h"
 #include "core/run/engine/step_log.h"
 #include "core/run/run_text.h"
 
@@ -13,7 +13,6 @@ namespace {
 
 constexpr qsizetype shortCommand = 100;
 constexpr qsizetype keptOutput = qsizetype{64} * 1024;
-constexpr int pollsBeforeRepeat = 5;
 
 constexpr qsizetype longestCause = 200; // characters of a host's output that stand in for an unknown cause
 
@@ -104,35 +103,24 @@ private:
     Result<WaitState> await(const Wait &wait, Timer::time_point began)
     {
         log_.note(RunText::tr("Wait until %1").arg(wait.description));
-        int repeats = 0; // polls in a row: a request may take effect after its answer, and must not be sent again then
-        for (Timer::time_point deadline = began + wait.limit;;) {
-            const Timer::time_point asked = Timer::now();
-            const ClusterFacts facts = pollCluster();
-            if (stop_.stop_requested())
-                return fail(cancelled());
-            const auto elapsed = std::chrono::duration_cast<std::chrono::seconds>(Timer::now() - began);
-            const bool expired = Timer::now() >= deadline;
-            const WaitState state = wait.check({facts, output_, elapsed, expired});
-            waits_.report(state.progress);
-            if (state.kind == Kind::Failed)
-                return fail(waitError(state.error, expired && wait.limit.count() > 0, facts));
-            repeats = state.kind == Kind::Repeat ? repeats + 1 : 0;
-            const bool isPending = state.kind == Kind::Pending || state.kind == Kind::Repeat;
-            if (state.kind == Kind::Progressing)
-                deadline = Timer::now() + wait.limit;
-            else if (expired && isPending)
-                return fail(
-                    waitError({ErrorKind::Timeout,
-                               RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
-                                   .arg(step_.title, step_.host, QString::number(elapsed.count()), wait.description),
-                               {},
-                               state.progress},
-                              true, facts));
-            else if (!isPending || repeats == pollsBeforeRepeat)
-                return state;
-            if (!pauseFor(restAfter(asked, run_.options.pollInterval), stop_))
-                return fail(cancelled());
-        }
+        const WaitEnd last =
+            runWait(wait,
+                    {[this](const std::stop_token &) { return pollCluster(); }, run_.options.pollInterval, began,
+                     output_, [this](const QString &progress) { waits_.report(progress); }},
+                    stop_);
+        if (last.state.kind == Kind::Failed)
+            return fail(waitError(last.state.error, last.expired && wait.limit.count() > 0, last.facts));
+        if (last.state.kind != Kind::Pending)
+            return last.state;
+        if (stop_.stop_requested())
+            return fail(cancelled());
+        return fail(
+            waitError({ErrorKind::Timeout,
+                       RunText::tr("%1 on %2: timed out after %3 s while waiting until %4")
+                           .arg(step_.title, step_.host, QString::number(last.elapsed.count()), wait.description),
+                       {},
+                       last.state.progress},
+                      true, last.facts));
     }
 
     Error waitError(Error error, bool hasTimedOut, const ClusterFacts &facts)

@@ -3,10 +3,12 @@
 #include "core/base/pause.h"
 #include "core/base/task_table.h"
 #include "core/cluster/journal/served_mark.h"
-#include "core/cluster/status/await_healthy.h"
+#include "core/cluster/status/unhealthy_text.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/run/engine/run_wait.h"
 #include "core/workflow/deploy/verify_virtual_ip.h"
+#include "core/workflow/member_wait.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -65,10 +67,14 @@ Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared
 Result<> ConvergingWorkflow::verifyService(const Project &project, const ClusterFacts &facts, ClusterSession &session,
                                            const std::stop_token &stop)
 {
+    bool isFirst = true;
     const auto poll = [&](const std::stop_token &token) {
-        return session.survey({.live = true}, token).value_or(Survey()).facts;
+        return std::exchange(isFirst, false) ? facts : session.survey({.live = true}, token).value_or(Survey()).facts;
     };
-    const ClusterStatus &status = result_.status.emplace(awaitHealthy(project, facts, poll, stop));
+    const WaitEnd last = runWait(waitUntilHealthy(project), {poll}, stop);
+    if (stop.stop_requested())
+        return fail(ErrorKind::Cancelled, WorkflowText::tr("canceled while verifying the result"));
+    const ClusterStatus &status = result_.status.emplace(clusterStatus(project, last.facts));
     const std::shared_ptr<Transport> leader = session.transports().value(status.leader);
     if (!leader)
         return fail(

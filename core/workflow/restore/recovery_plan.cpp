@@ -4,6 +4,7 @@
 #include "core/plan/recipes/patroni/settings_program.h"
 #include "core/plan/recipes/patroni/slot_commands.h"
 #include "core/tools/host_script.h"
+#include "core/workflow/member_wait.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/recover/etcd_commands.h"
 #include "core/workflow/restore/recovery_waits.h"

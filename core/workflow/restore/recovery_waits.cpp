@@ -3,6 +3,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/plan/context.h"
+#include "core/workflow/member_wait.h"
 #include "core/workflow/restore/point_in_time/restore_picture.h"
 #include "core/workflow/restore/recover/recovery_request.h"
 #include "core/workflow/workflow_text.h"
@@ -17,11 +18,6 @@ using namespace std::chrono_literals;
 using WaitKind = WaitState::Kind;
 
 constexpr auto longestCrashRecovery = 2h; // the WAL to replay is bounded by max_wal_size
-
-std::chrono::seconds electionLimit(const Project &project)
-{
-    return std::chrono::seconds(project.patroni.ttl + 2 * project.patroni.loopWait + 60);
-}
 
 WaitState pendingOr(const WaitInput &input, const QString &what, const Advice &hint, const QString &evidence = {})
 {
@@ -138,29 +134,6 @@ Wait waitForLeader(const Project &project, const QString &member, const QStringL
                     WorkflowText::tr("%1 did not become the leader within %2 s").arg(member).arg(input.elapsed.count()),
                     noLeaderHint(status, member, unreadable));
             }};
-}
-
-Wait waitForReplica(const Project &project, const QString &member, bool awaitsCopy)
-{
-    return {
-        WorkflowText::tr("%1 is running as a replica").arg(member), awaitsCopy ? 3min : electionLimit(project),
-        [=](const WaitInput &input) {
-            if (const MemberState own = reportedState(hostIn(input.facts, member));
-                awaitsCopy && (own.isBeingCreated() || own.isStarting()))
-                return WaitState{WaitKind::Progressing, QStringLiteral("%1: %2").arg(member, QString(own))};
-            const ClusterStatus status = clusterStatus(project, input.facts);
-            const MemberStatus *replica = memberOf(status, member);
-            const MemberState state = replica == nullptr ? MemberState() : replica->state;
-            if (state.isHealthy())
-                return WaitState{WaitKind::Met};
-            if (input.expired && state.isBeingCreated())
-                return WaitState{
-                    WaitKind::Met,
-                    WorkflowText::tr("%1 is still being initialized; this continues in the background").arg(member)};
-            return pendingOr(
-                input, WorkflowText::tr("%1 is not replicating from the leader yet (state: \"%2\")").arg(member, state),
-                advise(WorkflowText::tr("Patroni keeps trying. Check with %1."), {taskCommand(TaskId::Status)}));
-        }};
 }
 
 Wait clusterIsUnchanged(const Project &project, const RecoveryPicture &restore)

@@ -12,8 +12,6 @@ namespace howdah {
 [[nodiscard]] Wait skipIfEtcdIsHealthy(const Project &project, const QString &host);
 /// `unreadable`: members whose data could not be read, and may be newer than that of `member`.
 [[nodiscard]] Wait waitForLeader(const Project &project, const QString &member, const QStringList &unreadable);
-/// With `awaitsCopy`, there is no time limit while it is being created or starting, which can take hours.
-[[nodiscard]] Wait waitForReplica(const Project &project, const QString &member, bool awaitsCopy = false);
 /// Restoring the copy can take hours. Fails if the cluster has changed meanwhile, so that the remaining steps would be wrong.
 [[nodiscard]] Wait clusterIsUnchanged(const Project &project, const RecoveryPicture &restore);
 

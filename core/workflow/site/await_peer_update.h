@@ -1,6 +1,6 @@
 #pragma once
 
-#include "core/cluster/status/await_healthy.h"
+#include "core/run/engine/run_wait.h"
 #include "core/workflow/workflow.h"
 
 namespace howdah {

@@ -5,7 +5,7 @@
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/operation/operation_parts.h"
-#include "core/cluster/status/await_healthy.h"
+#include "core/cluster/status/unhealthy_text.h"
 #include "core/plan/context.h"
 #include "core/record/cluster_record.h"
 #include "core/workflow/restore/copies/kept_copy.h"

@@ -8,6 +8,7 @@
 #include "core/plan/recipes/patroni/slot_commands.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/site/peer_site.h"
+#include "core/workflow/member_wait.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/recovery_waits.h"
 #include "core/workflow/site/site_view.h"

@@ -1,6 +1,5 @@
-#include "core/cluster/status/await_healthy.h"
+#include "core/cluster/status/unhealthy_text.h"
 
-#include "core/base/pause.h"
 #include "core/base/task_table.h"
 #include "core/cluster/cluster_text.h"
 
@@ -10,56 +9,18 @@ namespace howdah {
 
 namespace {
 
-/// PostgreSQL's default. A slot stays taken so long after the host of its replica went without a word.
-constexpr std::chrono::seconds walSenderTimeout(60);
-
-/// HAProxy asks members every few seconds: for a moment after Patroni has chosen, its port goes nowhere.
-bool isServed(const ClusterStatus &status)
-{
-    return std::all_of(status.balancers.begin(), status.balancers.end(),
-                       [](const BalancerStatus &balancer) { return !balancer.runs || balancer.primary.up() > 0; });
-}
-
-/// The member check queries the other site every few seconds. Until then, a new standby site cannot be verified.
-bool awaitsSiteReport(const ClusterStatus &status)
-{
-    return status.site && status.site->role == SiteRole::Standby && !status.site->isReported;
-}
-
-} // namespace
-
-ClusterStatus awaitHealthy(const Project &project, const ClusterFacts &first, const FactLook &look,
-                           const std::stop_token &stop, std::chrono::milliseconds pause)
-{
-    auto limit = std::chrono::steady_clock::now() + std::chrono::seconds(2 * project.patroni.loopWait + 5);
-    ClusterStatus status = clusterStatus(project, first);
-    bool wasCatchingUp = false;
-    std::chrono::milliseconds rest = pause;
-    while (!status.isHealthy() || !isServed(status) || awaitsSiteReport(status)) {
-        if (!wasCatchingUp && isCatchingUp(status)) {
-            wasCatchingUp = true;
-            limit += walSenderTimeout;
-        }
-        if (std::chrono::steady_clock::now() >= limit || !pauseFor(rest, stop))
-            break;
-        const auto asked = std::chrono::steady_clock::now();
-        status = clusterStatus(project, look(stop));
-        rest = restAfter(asked, pause);
-    }
-    return status;
-}
-
+/// Whether the only fault is replicas that run but do not stream yet.
 bool isCatchingUp(const ClusterStatus &status)
 {
     const auto runs = [](const MemberStatus &member) { return member.state.isHealthy(); };
-    const auto comes = [](const MemberStatus &member) {
-        return member.state.isInArchiveRecovery() || member.state.isStarting();
-    };
+    const auto comes = [](const MemberStatus &member) { return member.state.isCatchingUp(); };
     return status.unreachable.isEmpty() && !status.leader.isEmpty() && status.etcdHealthy == status.etcdVoters
            && std::any_of(status.members.begin(), status.members.end(), comes)
            && std::all_of(status.members.begin(), status.members.end(),
                           [&](const MemberStatus &member) { return runs(member) || comes(member); });
 }
+
+} // namespace
 
 QString unhealthyText(const ClusterStatus &status)
 {
