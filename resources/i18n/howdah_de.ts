@@ -1024,10 +1024,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 den Zugriff „%2“ auf die Datenbank %3 geben</translation>
     </message>
     <message>
-        <source>%1 loses %2 access to database %3.</source>
-        <translation>%1 verliert den Zugriff „%2“ auf die Datenbank %3.</translation>
-    </message>
-    <message>
         <source>The access of %1 to database %2 is reduced from %3 to %4.</source>
         <translation>Der Zugriff von %1 auf die Datenbank %2 wird von „%3“ auf „%4“ verringert.</translation>
     </message>
@@ -1070,6 +1066,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Allow %1 to connect from %2, but not through HAProxy&apos;s ports</source>
         <translation>%1 darf sich von %2 aus verbinden, aber nicht über die Ports von HAProxy</translation>
+    </message>
+    <message>
+        <source>Role %1 loses %2 access to database %3.</source>
+        <translation>Die Rolle %1 verliert den Zugriff „%2“ auf die Datenbank %3.</translation>
     </message>
 </context>
 <context>
@@ -15031,6 +15031,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>New access</source>
         <translation>Neuer Zugriff</translation>
+    </message>
+    <message>
+        <source>Stop managing database %1; it is not dropped</source>
+        <translation>Datenbank %1 nicht mehr verwalten; sie wird nicht gelöscht</translation>
     </message>
 </context>
 <context>

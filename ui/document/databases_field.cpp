@@ -22,7 +22,7 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
       adopt_(new QPushButton(tr("Add to the project")))
 {
     table_->setModel(model_);
-    setCluster(std::nullopt, {});
+    setCluster(false, std::nullopt, {});
     adopt_->setObjectName(QStringLiteral("adoptDatabase"));
     table_->setItemDelegate(new CellDelegate(table_));
     table_->setAccessibleName(tr("Databases"));
@@ -86,13 +86,14 @@ DatabasesField::DatabasesField(ProjectDocument &document, QWidget *parent)
     fit();
 }
 
-void DatabasesField::setCluster(const std::optional<QMap<QString, QString>> &owners, const QMap<QString, qint64> &sizes)
+void DatabasesField::setCluster(bool exists, const std::optional<QMap<QString, QString>> &owners,
+                                const QMap<QString, qint64> &sizes)
 {
     model_->setCluster(owners);
     model_->setSizes(sizes);
     for (const int column : {DatabaseModel::Size, DatabaseModel::Status})
-        table_->setColumnHidden(column, !owners);
-    remove_->setText(owners ? tr("Stop managing") : tr("&Remove"));
+        table_->setColumnHidden(column, !exists);
+    remove_->setText(exists ? tr("Stop managing") : tr("&Remove"));
 }
 
 void DatabasesField::fit()

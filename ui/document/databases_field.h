@@ -19,7 +19,8 @@ public:
     explicit DatabasesField(ProjectDocument &document, QWidget *parent = nullptr);
 
     /// Also lists what the cluster has: the owners of its databases, by name. Absent = unknown.
-    void setCluster(const std::optional<QMap<QString, QString>> &owners, const QMap<QString, qint64> &sizes);
+    void setCluster(bool exists, const std::optional<QMap<QString, QString>> &owners,
+                    const QMap<QString, qint64> &sizes);
 
 Q_SIGNALS:
     void adoptionRequested(const QString &database);

@@ -152,7 +152,7 @@ void ApplyDialog::describe(OperationPreview &preview)
                                 tr("The project has other changes, which format disks"),
                                 tr("Click “Open Review” to see the disks and to deploy."),
                                 {}};
-    if (!gate.open && !preview.refusal)
+    if (!gate.open && !preview.refusal && !isWaiting)
         preview.obstacle = gate.reason;
     if (preview.forecast)
         describePlan(preview, gate);

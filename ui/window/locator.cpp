@@ -24,6 +24,16 @@ class UnfilteredCompleter final : public QCompleter {
 public:
     using QCompleter::QCompleter;
     [[nodiscard]] QStringList splitPath(const QString & /*path*/) const override { return {QString()}; }
+
+protected:
+    /// The popup is wider than the field, which is near the right edge of the window.
+    bool eventFilter(QObject *watched, QEvent *event) override
+    {
+        const bool isPlaced = event->type() == QEvent::Show || event->type() == QEvent::Move;
+        if (isPlaced && watched == popup() && widget() != nullptr)
+            popup()->move(widget()->mapToGlobal(QPoint(widget()->width(), 0)).x() - popup()->width(), popup()->y());
+        return QCompleter::eventFilter(watched, event);
+    }
 };
 
 } // namespace
@@ -39,7 +49,7 @@ Locator::Locator(std::function<std::vector<Target>()> targets, QWidget *parent)
     auto *completer = new UnfilteredCompleter(this);
     completer->setModel(new QStringListModel(completer));
     completer->setMaxVisibleItems(14);
-    completer->popup()->setMinimumWidth(400); // there is as much room to the window's edge
+    completer->popup()->setMinimumWidth(400);
     setCompleter(completer);
     connect(this, &QLineEdit::textEdited, this, [this](const QString &text) {
         search(text);

@@ -90,7 +90,9 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     pages_ = new QVBoxLayout;
     pages_->addWidget(stack_, 1);
     layout->addLayout(pages_, 1);
-    layout->addWidget(changes_); // below, so that it does not move the field that has just been changed
+    // These are below the page, so that they do not move its controls.
+    layout->addWidget(notices_->lowerArea());
+    layout->addWidget(changes_);
     setCentralWidget(central);
     auto *vault = new VaultCard(workspace_->vault);
     notices_->addCard(vault);

@@ -86,8 +86,11 @@ void MainWindow::openTask(const Task &task)
     case TaskId::Ping: return workspace_->monitor.lookAgain();
     case TaskId::Pull: return menu_->file().pull->trigger();
     case TaskId::Revert: return showHistory();
-    case TaskId::Check:
     case TaskId::Deploy:
+        if (showsClusterPage() && workspace_->hasServed())
+            return applyChanges(std::nullopt);
+        [[fallthrough]];
+    case TaskId::Check:
     case TaskId::Plan: return Q_EMIT actions.reviewRequested();
     }
 }

@@ -21,7 +21,10 @@ public:
 
     void addCard(
         QWidget *card); ///< takes it; stays as long as the window does, and shows itself when it wants something
-    void addPassing(QWidget *card);         ///< takes it; goes with clear()
+    void addPassing(QWidget *card); ///< takes it; goes with clear()
+    /// The same for a card that appears by itself. It is shown in lowerArea(), which the window places below the page.
+    void addResult(QWidget *card);
+    [[nodiscard]] QWidget *lowerArea() const { return lower_; }
     QWidget *showError(const Error &error); ///< the card: it is the area's
     /// The passing ones: another project is shown.
     void clear();
@@ -29,6 +32,7 @@ public:
 private:
     const ProjectDocument &document_;
     QVBoxLayout *layout_;
+    QWidget *lower_;
     QList<QPointer<QWidget>> passing_;
 };
 

@@ -65,10 +65,12 @@ private:
         const QFontMetrics line(captionFont());
         const bool hasLine =
             state != State::Ok && state != State::Waiting && state != State::Off; // the tooltip always has it
-        const int top = option.rect.top() + (option.rect.height() - title.height() - (hasLine ? line.height() : 0)) / 2;
-        paintState(painter, QRectF(option.rect.left() + 16, top + (title.height() - 16) / 2.0, 16, 16), state, tokens);
         const int left = option.rect.left() + 44;
         const int width = option.rect.right() - left - 8;
+        const QString text = line.elidedText(index.data(SubTextRole).toString(), Qt::ElideRight, width * 7 / 4);
+        const int below = !hasLine ? 0 : line.height() * (line.horizontalAdvance(text) > width ? 2 : 1);
+        const int top = option.rect.top() + (option.rect.height() - title.height() - below) / 2;
+        paintState(painter, QRectF(option.rect.left() + 16, top + (title.height() - 16) / 2.0, 16, 16), state, tokens);
         painter->setFont(titleFont);
         painter->setPen(tokens.text);
         painter->drawText(QRect(left, top, width, title.height()), Qt::AlignVCenter, index.data().toString());
@@ -76,8 +78,7 @@ private:
             return;
         painter->setFont(captionFont());
         painter->setPen(tokens.muted);
-        painter->drawText(QRect(left, top + title.height(), width, line.height()), Qt::AlignVCenter,
-                          line.elidedText(index.data(SubTextRole).toString(), Qt::ElideRight, width));
+        painter->drawText(QRect(left, top + title.height(), width, below), Qt::TextWordWrap, text);
     }
 
     const StepRail *rail_;

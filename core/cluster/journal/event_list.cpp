@@ -64,7 +64,8 @@ std::vector<EventEntry> eventEntries(const std::vector<Incident> &incidents, con
                                  incidentText(incident).chopped(loss.size()).trimmed(),
                                  loss.isEmpty() ? details : QStringLiteral("%1 (%2)").arg(loss, details),
                                  incident.hasLost()};
-        entries.push_back({Category::Incident, event, incident});
+        const bool isPlanned = incident.kind == Incident::Kind::Switchover && !incident.hasLost();
+        entries.push_back({isPlanned ? Category::Run : Category::Incident, event, incident});
     }
     for (const ClusterEvent &event : events) {
         if (event.lane == EventLane::Backups || (event.lane == EventLane::Members && !event.isObserved))

@@ -5,8 +5,11 @@
 #include "core/project/access/users.h"
 #include "core/project/file/yaml_parser.h"
 #include "core/project/parameter_units.h"
+#include "core/record/change_text.h"
+#include "core/record/shared_project.h"
 
 #include <QJsonArray>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -144,12 +147,34 @@ bool isAlreadyDescribed(const Step &step, const PlanSummary &summary)
            || kind.startsWith(u"checkpoint");
 }
 
+/// The changed values that the steps show only as files or units, and the databases that leave the project, which need no step.
+QStringList recordedChanges(const PlanContext &context)
+{
+    static const QRegularExpression shown(QStringLiteral(R"(\A(backup|haproxy|pooler|monitoring|thresholds)\.)"));
+    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    if (!record || !record->latest().finished)
+        return {};
+    std::vector<RecordedChange> changes =
+        changesBetween(settingsOf(record->project), settingsOf(sharedProject(context.project)));
+    std::erase_if(changes, [](const RecordedChange &change) {
+        return !change.key.contains(shown) || isPlaceholder(change.before) || isPlaceholder(change.after);
+    });
+    QStringList lines = changeLines(changes);
+    for (const Database &database : record->project.postgres.databases) {
+        if (!databaseNames(context.project).contains(database.name))
+            lines << SummaryText::tr("Stop managing database %1; it is not dropped").arg(shortLine(database.name));
+    }
+    return lines;
+}
+
 } // namespace
 
 void summarizeChanges(const PlanContext &context, const Plan &plan, PlanSummary &summary)
 {
     const bool adopts =
         std::ranges::any_of(plan.steps, [](const Step &step) { return kindOfStep(step) == u"take-over"; });
+    if (context.initialized)
+        summary.changes = recordedChanges(context);
     if (plan.steps.empty() || (!context.initialized && !adopts))
         return;
     addHostChanges(context, plan, summary);

@@ -77,6 +77,7 @@ OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget
     auto *cancel = new QPushButton(tr("Cancel"));
     cancel->setAutoDefault(false);
     action_->setAutoDefault(false);
+    action_->setMinimumWidth(150); // Cancel stays in place when the text changes
     action_->setProperty("changesHosts", true);
     buttons_->setSpacing(8);
     buttons_->addStretch(1);
@@ -90,8 +91,8 @@ OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget
     layout->setSpacing(12);
     auto *questions = new QuestionStack(workspace.interaction);
     questions->installEventFilter(this);
-    layout->addWidget(questions);
     layout->addWidget(scroll_, 1);
+    layout->addWidget(questions); // below the inputs, which would otherwise move
     layout->addLayout(confirmations_);
     layout->addLayout(buttons_);
 
@@ -125,6 +126,11 @@ QWidget *OperationFrame::makeContent()
     column->addWidget(steps_);
     column->addStretch(1);
     return content;
+}
+
+void OperationFrame::reserveHeight()
+{
+    resizeWithinScreen(*this, width(), 440);
 }
 
 void OperationFrame::addConfirmation(QWidget *widget)

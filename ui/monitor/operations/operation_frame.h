@@ -51,6 +51,8 @@ protected:
 
     [[nodiscard]] Workspace &workspace() const { return workspace_; }
     [[nodiscard]] QFormLayout *inputs() const { return inputs_; }
+    /// For a dialog whose preview or question arrives after it has opened, so that its buttons stay in place.
+    void reserveHeight();
     /// Stands above the field for the name.
     void addConfirmation(QWidget *widget);
     /// At the left of the button row.

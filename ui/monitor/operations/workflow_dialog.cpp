@@ -39,8 +39,10 @@ WorkflowDialog::WorkflowDialog(Workspace &workspace, const Texts &texts, Source 
     pause_.setSingleShot(true);
     pause_.setInterval(std::chrono::milliseconds(600));
     connect(&pause_, &QTimer::timeout, this, &WorkflowDialog::replan);
-    if (source == Source::Hosts)
+    if (source == Source::Hosts) {
+        reserveHeight();
         connect(addButton(tr("Refresh")), &QPushButton::clicked, this, &WorkflowDialog::replan);
+    }
     connect(&workspace.monitor, &ClusterMonitor::changed, this, [this, source] {
         if (source == Source::Monitor && isVisible())
             replan();

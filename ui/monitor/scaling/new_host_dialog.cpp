@@ -66,6 +66,7 @@ NewHostDialog::NewHostDialog(Workspace &workspace, Task task, const QString &sel
       switchover_(addButton(tr("&Switchover…")))
 {
     resize(920, 0); // wide enough for a host key question
+    reserveHeight();
     status_->setTextInteractionFlags(Qt::TextSelectableByMouse);
     fillForm(task, selected);
     auto *statusRow = new QHBoxLayout;

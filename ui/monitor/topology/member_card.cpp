@@ -7,6 +7,7 @@
 #include "ui/widgets/text_line.h"
 
 #include <QPainter>
+#include <QRegularExpression>
 
 #include <algorithm>
 #include <tuple>
@@ -80,7 +81,8 @@ QStringList MemberCard::errorLines() const
     const QFontMetrics metrics(font());
     const int room = headRow().width();
     QStringList lines;
-    QString rest = member_.reason.simplified();
+    static const QRegularExpression endpoint(QStringLiteral(R"( \([^()]*@[^()]*\))")); // the inspector shows it
+    QString rest = member_.reason.simplified().remove(endpoint);
     // A host that answers needs the last line for its disks.
     if (!member_.reached && lineCount() > 2 && metrics.horizontalAdvance(rest) > room) {
         const qsizetype fits = metrics.elidedText(rest, Qt::ElideRight, room).size() - 1;

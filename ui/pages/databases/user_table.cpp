@@ -55,14 +55,14 @@ UserTable::UserTable(Workspace &workspace, LiveAccess &live, QWidget *parent)
 
     const auto editSelected = [this] {
         if (edit_->isEnabled())
-            edit(static_cast<std::size_t>(table_->currentIndex().row()));
+            edit(indexInProject(table_->currentItem()->text(0)));
     };
     connect(add_, &QPushButton::clicked, this, [this] { edit(workspace_.document.project().postgres.users.size()); });
     connect(edit_, &QPushButton::clicked, this, editSelected);
     connect(table_, &QTreeWidget::itemActivated, this, editSelected);
     connect(remove_, &QPushButton::clicked, this, [this] {
-        applyEdit(tr("Remove a user"), [row = table_->currentIndex().row()](Project &project) {
-            project.postgres.users.erase(project.postgres.users.begin() + row);
+        applyEdit(tr("Remove a user"), [name = table_->currentItem()->text(0)](Project &project) {
+            std::erase_if(project.postgres.users, [&](const DatabaseUser &user) { return user.name == name; });
         });
     });
     connect(rotate_, &QPushButton::clicked, this, [this] {
@@ -90,6 +90,12 @@ const DatabaseUser *UserTable::selected() const
 {
     const int row = table_->currentIndex().row();
     return row >= 0 && row < std::ssize(rows_) ? &rows_[static_cast<std::size_t>(row)] : nullptr;
+}
+
+std::size_t UserTable::indexInProject(const QString &name) const
+{
+    const std::vector<DatabaseUser> &users = workspace_.document.project().postgres.users;
+    return static_cast<std::size_t>(std::ranges::find(users, name, &DatabaseUser::name) - users.begin());
 }
 
 bool UserTable::canLogIn(const QString &login) const
@@ -159,6 +165,7 @@ void UserTable::fill()
         return;
     const QString current = table_->currentItem() != nullptr ? table_->currentItem()->text(0) : QString();
     rows_ = usersAndOwners(workspace_.document.project());
+    std::ranges::stable_sort(rows_, {}, &DatabaseUser::name); // an owner keeps its row when it becomes a user
     QList<QStringList> rows;
     for (const DatabaseUser &user : rows_)
         rows << cellsOf(user);
@@ -173,10 +180,9 @@ void UserTable::fill()
             item->setText(column, rows[row][column]);
             item->setData(column, MutedRole, row >= std::ssize(rows_));
         }
-        const auto finding =
-            std::ranges::find_if(findings, [path = QStringLiteral("postgres.users[%1]").arg(row)](const Finding &one) {
-                return one.field.startsWith(path);
-            });
+        const auto finding = std::ranges::find_if(
+            findings, [path = QStringLiteral("postgres.users[%1]").arg(indexInProject(item->text(0)))](
+                          const Finding &one) { return one.field.startsWith(path); });
         item->setData(
             0, StateRole,
             finding == findings.end()
@@ -230,7 +236,7 @@ void UserTable::edit(std::size_t index)
             project.postgres.users[index] = dialog->user();
             project.postgres.clientNetworks += dialog->addedNetworks();
         });
-        table_->setCurrentItem(table_->topLevelItem(static_cast<int>(index)));
+        table_->setCurrentItem(table_->findItems(dialog->user().name, Qt::MatchExactly).value(0));
         Q_EMIT applyRequested(workspace_.document.undoStack()->index()); // Cancel keeps what was typed
     });
     dialog->open();
@@ -269,8 +275,8 @@ void UserTable::askToRotate(const DatabaseUser &user)
 
 void UserTable::askToFinishRotation(const DatabaseUser &user)
 {
-    auto *question =
-        new Confirmation(tr("Finish rotation"), tr("Disable the old login %1?").arg(otherLogin(user)), {}, this);
+    auto *question = new Confirmation(tr("Finish rotation"), tr("Disable the old login %1?").arg(otherLogin(user)),
+                                      tr("Reading its sessions…"), this);
     QPushButton *finish = question->addAnswer(tr("&Disable…"));
     connect(&live_, &LiveAccess::changed, question, [this, question, finish, login = otherLogin(user)] {
         const std::optional<LiveAccess::Reading> &reading = live_.reading();

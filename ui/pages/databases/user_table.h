@@ -25,6 +25,7 @@ protected:
 
 private:
     [[nodiscard]] const DatabaseUser *selected() const;
+    [[nodiscard]] std::size_t indexInProject(const QString &name) const; ///< their number, if it is no user there
     [[nodiscard]] bool canLogIn(const QString &login) const;
     [[nodiscard]] QStringList cellsOf(const DatabaseUser &user) const;
     [[nodiscard]] QList<QStringList> otherRoles() const;

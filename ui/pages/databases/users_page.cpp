@@ -157,7 +157,8 @@ void UsersPage::showLiveState()
     }
     if (report.findings.size() > shown)
         findings_->addWidget(mutedLabel(tr("%1 more not shown").arg(report.findings.size() - shown)));
-    databases_->setCluster(access.when.isValid() && report.logins ? std::optional(report.owners) : std::nullopt,
+    databases_->setCluster(workspace_.hasServed() || access.when.isValid(),
+                           access.when.isValid() && report.logins ? std::optional(report.owners) : std::nullopt,
                            report.sizes);
 }
 

@@ -6,7 +6,7 @@
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/text.h"
 
-#include <QEvent>
+#include <QFocusEvent>
 #include <QGridLayout>
 #include <QLabel>
 #include <QLineEdit>
@@ -232,9 +232,14 @@ void Form::setVisited(const QString &field)
 bool Form::eventFilter(QObject *watched, QEvent *event)
 {
     if (event->type() == QEvent::FocusOut) {
-        for (auto row = rows_.cbegin(); row != rows_.cend(); ++row) {
-            if (typedInto(row->editor) == watched)
-                setVisited(row.key());
+        // After a click, the message waits for the next edit, because it would move the control under the pointer.
+        const bool isClick = static_cast<QFocusEvent *>(event)->reason() == Qt::MouseFocusReason;
+        for (auto row = rows_.begin(); row != rows_.end(); ++row) {
+            if (typedInto(row->editor) != watched)
+                continue;
+            row->isVisited = true;
+            if (!isClick)
+                showRow(row.key());
         }
     }
     return QWidget::eventFilter(watched, event);

@@ -124,6 +124,9 @@ void AlertingPage::addEmail()
         receivers_, "email.port", tr("SMTP port"), numberField(99999),
         [](auto &it) -> auto & { return it.email.port; });
     add(
+        receivers_, "email.tls", tr("SMTP encryption"), new QCheckBox(tr("Require TLS")),
+        [](auto &it) -> auto & { return it.email.tls; }, tr("STARTTLS, or implicit TLS on port 465."));
+    add(
         receivers_, "email.user", tr("SMTP user"), new QLineEdit, [](auto &it) -> auto & { return it.email.user; })
         ->setPlaceholderText(tr("Empty if the server requires no login"));
     addSecret(secret_name::smtpPassword, tr("SMTP password"));
@@ -166,9 +169,6 @@ void AlertingPage::addAdvanced()
         [](auto &it) -> auto & { return it.retainMegabytes; });
 
     tls_ = advanced(tr("TLS for receivers"));
-    add(
-        tls_, "email.tls", tr("SMTP encryption"), new QCheckBox(tr("Require TLS")),
-        [](auto &it) -> auto & { return it.email.tls; }, tr("STARTTLS, or implicit TLS on port 465."));
     auto *ca = new FileField(tr("Custom CA certificate"), tr("Certificates (*.pem *.crt *.cer);;All files (*)"));
     ca->edit()->setPlaceholderText(tr("Optional PEM file"));
     tls_->addField(monitoringKey("ca_file"), tr("Receiver CA"), ca, tr("Verifies the SMTP server and the webhook."));
@@ -228,9 +228,9 @@ void AlertingPage::showFields()
     };
     show(source_, own, {"scrapers", "export"});
     show(receivers_, notifies, {"email.to", "webhook", "slack", "pagerduty", "heartbeat"});
-    show(receivers_, mails, {"email.from", "email.server", "email.port", "email.user"});
+    show(receivers_, mails, {"email.from", "email.server", "email.port", "email.tls", "email.user"});
     show(server_, deploys, {"hosts", "retain_days", "retain_mb"});
-    show(tls_, deploys, {"email.tls", "ca_file"});
+    show(tls_, deploys, {"ca_file"});
     show(ports_, deploys || own, {"ports.node", "ports.etcd", "ports.haproxy"});
     show(ports_, deploys, {"ports.prometheus", "ports.alertmanager"});
     for (const auto &[name, visible] : {std::pair{secret_name::smtpPassword, mails && !monitoring.email.user.isEmpty()},

@@ -97,7 +97,7 @@ private:
                 << AccessWords::tr("Give %1 %2 access to database %3").arg(role_, levelText(after), database);
         else if (after.isEmpty())
             changes_.removed
-                << AccessWords::tr("%1 loses %2 access to database %3.").arg(role_, levelText(before), database);
+                << AccessWords::tr("Role %1 loses %2 access to database %3.").arg(role_, levelText(before), database);
         else
             changes_.removed << AccessWords::tr("The access of %1 to database %2 is reduced from %3 to %4.")
                                     .arg(role_, database, levelText(before), levelText(after));

@@ -36,6 +36,11 @@ protected:
     {
         page_.findChild<QTreeWidget *>()->setCurrentItem(page_.findChild<QTreeWidget *>()->topLevelItem(row));
     }
+    void select(const QString &user)
+    {
+        auto *table = page_.findChild<QTreeWidget *>();
+        table->setCurrentItem(table->findItems(user, Qt::MatchExactly).value(0));
+    }
     void showCluster(const Project &deployed)
     {
         page_.findChild<ui::LiveAccess *>()->setReading(sampleAccess(deployed));
@@ -89,7 +94,7 @@ TEST_F(UsersPages, OpeningAUserKeepsAllOfItsSettings)
 TEST_F(UsersPages, ARotationCannotBeFinishedBeforeItsStartIsDeployed)
 {
     const QSignalSpy review(&page_, &ui::UsersPage::applyRequested);
-    select(1);
+    select("bi");
     QPushButton *rotate = buttonOf(page_, "Rotate password…");
     EXPECT_FALSE(rotate->isEnabled()) << "the cluster has not been read";
     showCluster(project());
@@ -106,7 +111,7 @@ TEST_F(UsersPages, ARotationCannotBeFinishedBeforeItsStartIsDeployed)
 TEST_F(UsersPages, AnOwnerIsRotatedLikeAUser)
 {
     showCluster(project());
-    select(static_cast<int>(project().postgres.users.size()));
+    select("app");
     EXPECT_FALSE(buttonOf(page_, "Remove access")->isEnabled());
     buttonOf(page_, "Rotate password…")->click();
     buttonOf(*page_.findChild<QMessageBox *>(), "Enable…")->click();
@@ -169,6 +174,7 @@ TEST_F(UsersPages, ANetworkOutsideTheClientNetworksIsAddedInPlace)
 TEST_F(UsersPages, FinishingShowsWhoStillUsesTheOldLogin)
 {
     showCluster(project());
+    select("web");
     buttonOf(page_, "Finish rotation…")->click();
     const auto *question = page_.findChild<QMessageBox *>();
     QPushButton *finish = buttonOf(*question, "Disable…");

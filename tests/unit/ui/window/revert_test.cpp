@@ -56,7 +56,7 @@ protected:
     {
         const auto *users = window_.findChild<ui::UserTable *>();
         auto *table = users->findChild<QTreeWidget *>();
-        table->setCurrentItem(table->topLevelItem(0));
+        table->setCurrentItem(table->findItems("bi", Qt::MatchExactly).value(0));
         press(*users, "Remove access");
         EXPECT_TRUE(document().project().postgres.users.empty());
         return shown<ui::ApplyDialog>();
@@ -86,6 +86,22 @@ TEST_F(TakingBack, CancelUndoesOnlyTheEditOfTheAction)
     EXPECT_TRUE(document().project() == before);
     press(*removeUser(), "Open Review");
     EXPECT_TRUE(document().project().postgres.users.empty());
+}
+
+TEST_F(TakingBack, CancelStaysInPlaceWhenTheComparisonEnds)
+{
+    const ui::ApplyDialog *dialog = removeUser();
+    const auto places = [&] {
+        QCoreApplication::processEvents();
+        QList<QPoint> points;
+        for (const QPushButton *button : dialog->findChildren<QPushButton *>(Qt::FindDirectChildrenOnly))
+            points << (button->isVisible() ? button->mapToGlobal(QPoint()) : QPoint());
+        return points;
+    };
+    const QList<QPoint> before = places();
+    ASSERT_TRUE(waitUntil([&] { return window_.workspace().comparison.latest() != nullptr; }));
+    answerAll(window_.workspace());
+    EXPECT_EQ(places(), before);
 }
 
 TEST_F(TakingBack, TheButtonOfAHintIsNoCancel)
