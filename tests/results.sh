@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# The results of tests/run.sh. build/results/TEST/result has one line: passed, flaky or failed, the commit, and the seconds taken.
+# The results of tests/run.sh. build/results/TEST/result has one line: passed, flaky or failed, the commit, the seconds taken, and the rotation.
 results=build/results
 commit=$(git -c safe.directory='*' describe --always --dirty --exclude='*' 2>/dev/null) || commit=unknown
 
@@ -14,7 +14,7 @@ record_result() {
         Passed) [[ -e $results/$test/attempt-2.log ]] && outcome=flaky || outcome=passed ;;
     esac
     mkdir -p "$results/$test"
-    printf '%s %s %s\n' "$outcome" "$commit" "$seconds" >"$results/$test/result"
+    printf '%s %s %s %s\n' "$outcome" "$commit" "$seconds" "${HOWDAH_ROTATION:-}" >"$results/$test/result"
 }
 
 has_passed() { grep -qsE '^(passed|flaky) ' "$results/$1/result"; }

@@ -2,7 +2,7 @@
 # Installs what is missing, builds Howdah, and runs its tests, on Debian 12 or 13. The section "Test" of CONTRIBUTING.md describes the options.
 #
 #   tests/run.sh [--fast] [--lint] [--smoke] [--sanitizers] [--lab] [--long] [--faults] [--package] [--no-lab] [--all]
-#                [--scenario NAME]... [--resume] [--budget MINUTES] [--shard I/N]
+#                [--scenario NAME]... [--resume] [--budget MINUTES] [--shard I/N] [--rotation NUMBER|all]
 #
 # Exit codes: 0 all tests have passed, 1 a failure, 2 usage error, 3 some tests have not run.
 set -euo pipefail
@@ -12,7 +12,7 @@ exec </dev/null
 source tests/results.sh
 
 declare -A wanted=()
-scenarios=() resume='' shard=''
+scenarios=() resume='' shard='' rotation=''
 while [[ $# -gt 0 ]]; do
     option=$1
     shift
@@ -33,7 +33,12 @@ while [[ $# -gt 0 ]]; do
             ;;
         --shard)
             shard=${1:-}
-            tests/lab/shard "$shard" >/dev/null
+            tests/lab/manifest.py shard "$shard" >/dev/null
+            shift
+            ;;
+        --rotation)
+            [[ ${1:-} =~ ^(0|[1-9][0-9]{0,5}|all)$ ]] || { printf 'run: --rotation requires a number, or "all"\n' >&2 && exit 2; }
+            rotation=$1
             shift
             ;;
         --resume) resume=yes ;;
@@ -45,12 +50,22 @@ while [[ $# -gt 0 ]]; do
     esac
 done
 is() { [[ -n ${wanted[$1]:-} ]]; }
+# Shards and named scenarios have their exhaustive forms. Otherwise the rotation changes every week, and --resume keeps it.
+if [[ -z $rotation$shard ]] && ! is scenario && { is long || is faults; }; then
+    if [[ -n $resume && -s $results/rotation ]]; then rotation=$(<"$results/rotation"); else rotation=$((EPOCHSECONDS / 604800)); fi
+fi
+export HOWDAH_ROTATION=${rotation%all}
+if [[ -n $rotation ]]; then
+    mkdir -p "$results"
+    printf '%s\n' "$rotation" >"$results/rotation"
+    printf -- '--- rotation %s\n' "$rotation"
+fi
 if [[ -n $shard ]]; then
     if is quick || is lint || is sanitizers || is scenario; then
         printf 'run: --shard splits only lab tests; use it alone, or with --smoke, --lab, --long, --faults or --package\n' >&2
         exit 2
     fi
-    mapfile -t scenarios < <(tests/lab/shard "$shard" "${!wanted[@]}")
+    mapfile -t scenarios < <(tests/lab/manifest.py shard "$shard" "${!wanted[@]}")
     [[ ${#scenarios[@]} -gt 0 ]] || { printf 'run: shard %s has no test; use fewer shards\n' "$shard" >&2 && exit 2; }
     wanted=([scenario]=yes)
 fi
@@ -152,7 +167,8 @@ if [[ -z $labels ]]; then
     exit 0
 fi
 phase "configure" configure joined
-mapfile -t selected < <(ctest --test-dir "build/$tree" -N -L "^($labels)\$" -FA lab | sed -n 's/^ *Test *#[0-9]*: //p')
+resting=$(comm -23 <(HOWDAH_ROTATION='' tests/lab/manifest.py names | sort) <(tests/lab/manifest.py names | sort) | paste -sd '|')
+mapfile -t selected < <(ctest --test-dir "build/$tree" -N -L "^($labels)\$" -LE "^scenario-($resting)\$" -FA lab | sed -n 's/^ *Test *#[0-9]*: //p')
 [[ ${#selected[@]} -gt 0 ]] || { printf 'run: ctest has no test with the labels %s\n' "$labels" >&2 && exit 1; }
 pending=()
 for test in "${selected[@]}"; do
@@ -160,7 +176,6 @@ for test in "${selected[@]}"; do
     has_passed "$test" || pending+=("$test")
 done
 [[ ${#pending[@]} -gt 0 ]] || { print_summary && exit; }
-rm -f "$results"/*.cluster
 
 systems=${wanted[scenario]:-}${wanted[long]:-}${wanted[faults]:-}${wanted[package]:-}
 stores=''

@@ -70,6 +70,7 @@ host_wipe() {
     local dir=$HOSTS/$1 loop
     host_unmount "$1"
     for loop in $(host_loops "$1"); do blkdiscard --force "$loop"; done
+    if [ -e "$dir/root.img" ]; then rm -f "$dir"/{root.img,disk1.img,unplugged}; fi
     rm -rf --one-file-system "$dir/filled" "$dir/upper" "$dir/work" "$dir/console.log"
 }
 
@@ -129,6 +130,7 @@ host_attach() {
         mount -t overlay -o "lowerdir=$(tree_directories "$(host_get "$name" os)"),upperdir=$dir/upper,workdir=$dir/work" \
             overlay "$dir/root"
     fi
+    ! host_is_vm "$name" || return 0
     for image in "$dir"/disk*.img; do
         if [ ! -e "$image" ] || [ -n "$(losetup --associated "$image")" ]; then continue; fi
         # One at a time on the whole machine: two that look for a free one would find the same.

@@ -21,6 +21,7 @@ host_state() {
 host_boot() {
     local name=$1 dir=$HOSTS/$1 loops
     host_attach "$name"
+    if host_is_vm "$name"; then vm_boot "$name" && return; fi
     mapfile -t loops < <(host_loops "$name")
     host_limit_udev "$name" "${loops[@]}"
     rm -f "$dir/leader.record" "$dir/off"
@@ -119,6 +120,10 @@ host_says_ssh() {
 host_inside() {
     local leader
     leader=$(host_leader "$1") || return 1
+    if host_is_vm "$1"; then
+        vm_inside "$@"
+        return
+    fi
     shift
     # A shutdown sends SIGSTOP to every process of the host. A forking nsenter would stop too, for good, and block the reboot.
     # Only the children of this shell are in the host's PID namespace, so the command must not run as a builtin.
@@ -127,14 +132,20 @@ host_inside() {
 
 host_is_settled() {
     local state
+    # Logins would slow down the boot of a virtual machine, and it can wait a long time for a disk.
+    if host_is_vm "$1"; then
+        host_says_ssh "$1" && vm_inside "$1" true </dev/null 2>/dev/null
+        return
+    fi
     state=$(host_inside "$1" systemctl is-system-running 2>/dev/null) || true
     case $state in running | degraded) return 0 ;; *) return 1 ;; esac
 }
 
 host_wait() {
-    local name=$1
+    local name=$1 limit=120
     if [ "$(host_state "$name")" = cut ]; then return 0; fi
-    retry 120 host_is_settled "$name" || die "$name is not up after 120 s ($(host_state "$name")); see: lab log $name"
+    ! host_is_vm "$name" || limit=400
+    retry "$limit" host_is_settled "$name" || die "$name is not up after $limit s ($(host_state "$name")); see: lab log $name"
     if [ "$name" = "$LAB_S3_HOST" ]; then
         retry 30 s3_answers || die "the object store does not answer; see: lab ssh s3 journalctl -u s3-store -u haproxy"
     else

@@ -37,6 +37,7 @@ json_list() {
 status_host_json() {
     local name=$1 loops
     mapfile -t loops < <(host_loops "$name")
+    ! host_is_vm "$name" || loops=("$(vm_device "$name")")
     json_object name "$name" address "$(host_address "$name")" os "$(host_get "$name" os)" \
         state "$(host_state "$name")" port: 22 user "$LAB_USER" key "$ACCESS/id_ed25519" \
         device "${loops[0]:-}" devices: "[$(printf '"%s"\n' "${loops[@]}" | grep -vxF '""' | paste -sd ,)]" \
@@ -79,7 +80,7 @@ status_text() {
     done
     network_pairs | sed 's/^/  silent: /'
     printf '  cache %s\n' "$(cache_is_up && printf on || printf off)"
-    printf '  trees: %s\n' "$(for name in 13 12 13-stack 12-stack 13-upgrade 13-newest 13-next services stores; do
+    printf '  trees: %s\n' "$(for name in 13 12 13-stack 12-stack 13-upgrade 13-vm 13-newest 13-next services stores; do
         if tree_ready "$name"; then printf '%s ' "$name"; fi
     done)"
 }

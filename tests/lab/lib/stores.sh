@@ -23,10 +23,10 @@ stores_build() {
     done
     tree_build_layer 13 "$1" nodejs || return
     mkdir -p "$opt/azurite"
-    micromamba create -q -y -p "$opt/conda" -c conda-forge --override-channels "$STORES_SEAWEEDFS" || return
+    "$LAB_SOURCE/outside" micromamba create -q -y -p "$opt/conda" -c conda-forge --override-channels "$STORES_SEAWEEDFS" || return
     install -m 0755 "$opt/conda/bin/weed" "$opt/weed" || return # statically linked
     rm -rf "$opt/conda"
-    npm install --prefix "$opt/azurite" --ignore-scripts --no-audit --no-fund --loglevel error "$STORES_AZURITE"
+    "$LAB_SOURCE/outside" npm install --prefix "$opt/azurite" --ignore-scripts --no-audit --no-fund --loglevel error "$STORES_AZURITE"
 }
 
 # An account SAS with all permissions on blobs.

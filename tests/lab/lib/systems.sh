@@ -38,7 +38,7 @@ system_build() {
     kind=$(system_packages "$name")
     packages_need "$kind" || return
     mkdir -p "$path.new" "$path.work" "$path.root"
-    "${TREE_ALONE[@]}" bash "$(system_setup "$name")" "$TREES/base-$(system_base "$name")" "$path.new" "$path.work" "$path.root" "$PACKAGES/$kind" \
+    "$LAB_SOURCE/outside" "${TREE_ALONE[@]}" bash "$(system_setup "$name")" "$TREES/base-$(system_base "$name")" "$path.new" "$path.work" "$path.root" "$PACKAGES/$kind" \
         "$LAB_SOURCE/systems" "$name" || return
     rm -rf "$path.work"
     rmdir "$path.root"
@@ -56,7 +56,7 @@ packages_need() {
         return 1
     fi
     say "building the $1"
-    nice -n 10 "$LAB_SOURCE/systems/make-$1" "$LAB_SOURCE" "$LAB_DIR/packages-work/$1" "$PACKAGES/$1" "$TREES/base-13" || return
+    "$LAB_SOURCE/outside" nice -n 10 "$LAB_SOURCE/systems/make-$1" "$LAB_SOURCE" "$LAB_DIR/packages-work/$1" "$PACKAGES/$1" "$TREES/base-13" || return
     packages_recipe "$1" >"$PACKAGES/$1/recipe"
 }
 

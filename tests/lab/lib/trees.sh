@@ -28,10 +28,11 @@ tree_directories() {
         12 | 13) printf '%s/base-%s' "$TREES" "$1" ;;
         12-stack | 13-stack) printf '%s/stack-%s:%s/base-%s' "$TREES" "${1%-stack}" "$TREES" "${1%-stack}" ;;
         13-upgrade) printf '%s/upgrade-13:%s' "$TREES" "$(tree_directories 13-stack)" ;;
+        13-vm) printf '%s/vm-13:%s' "$TREES" "$(tree_directories 13-stack)" ;;
         13-next) printf '%s/13-next:%s' "$TREES" "$(tree_directories 13-newest)" ;;
         13-newest | services | stores) printf '%s/%s:%s/base-13' "$TREES" "$1" "$TREES" ;;
         *)
-            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, 13-newest, 13-next, ${SYSTEMS// /, }"
+            system_is_known "$1" || die_usage "no such system '$1': take 12, 13, 12-stack, 13-stack, 13-upgrade, 13-vm, 13-newest, 13-next, ${SYSTEMS// /, }"
             printf '%s/%s:%s/base-%s' "$TREES" "$1" "$TREES" "$(system_base "$1")" ;;
     esac
 }
@@ -41,6 +42,7 @@ tree_recipe() {
         12 | 13) printf '%s %s ' "$TREE_BASE_PACKAGES" "$(mirror_sources "$(codename_of "$1")")" && cat "$LAB_SOURCE/files/base-setup" ;;
         12-stack | 13-stack) tree_stack_packages "${1%-stack}" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-${1%-stack}.recipe" ;;
         13-upgrade) printf '%s' "$TREE_UPGRADE_PACKAGES" && cat "$TREES/stack-13.recipe" ;;
+        13-vm) vm_recipe ;;
         13-newest) printf '%s' "$TREE_NEWEST_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
         13-next) printf '%s' "$TREE_NEXT_PACKAGES" && cat "$TREES/13-newest.recipe" ;;
         services) printf '%s' "$TREE_SERVICES_PACKAGES" && cat "$LAB_SOURCE/files/layer-setup" "$TREES/base-13.recipe" ;;
@@ -68,12 +70,15 @@ tree_need() {
         case $name in
             12 | 13) ;;
             12-stack | 13-stack) tree_need "${name%-stack}" ;;
-            13-upgrade) tree_need 13-stack ;;
+            13-upgrade | 13-vm) tree_need 13-stack ;;
             13-next) tree_need 13-newest ;;
             13-newest | services | stores) tree_need 13 ;;
             *) tree_need "$(system_base "$name")" ;;
         esac
-        tree_ready "$name" || tree_build "$name"
+        tree_ready "$name" || {
+            mkdir -p "$TREES"
+            { flock 5 && { tree_ready "$name" || tree_build "$name" 5>&-; }; } 5>"$TREES/lock" # other labs share the trees
+        }
     done
 }
 
@@ -89,13 +94,13 @@ tree_build() {
         esac
     done
     say "building the tree $name"
-    mkdir -p "$TREES"
     rm -rf --one-file-system "$path" "$path.new" "$path.work" "$path.recipe"
     case $name in
         12 | 13) tree_build_base "$name" "$path.new" ;;
         services) tree_build_layer 13 "$path" "$TREE_SERVICES_PACKAGES" ;;
         *-stack) tree_build_layer "${name%-stack}" "$path" "$(tree_stack_packages "${name%-stack}")" ;;
         13-upgrade) tree_build_upgrade "$path" ;;
+        13-vm) vm_build_tree "$path" ;;
         13-newest) tree_build_newest "$path" ;;
         13-next) tree_build_next "$path" ;;
         stores) stores_build "$path" ;;

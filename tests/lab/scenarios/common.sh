@@ -53,8 +53,8 @@ project() {
 # edit PYTHON: changes the project (the name p) as JSON
 edit() { python3 -c 'import json,sys; f=sys.argv[1]; p=json.load(open(f)); exec(sys.argv[2]); json.dump(p, open(f, "w"))' "$project" "$1"; }
 
-# goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. If that is gone or may be broken
-# (see tests/lab/run-test), one like it is created on fresh hosts.
+# goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. With HOWDAH_LAB_AFRESH, as in
+# tests/run.sh, one like it is created on fresh hosts.
 goes_on_with() {
     local os=13-stack
     [[ $1 != twelve ]] || os=12-stack

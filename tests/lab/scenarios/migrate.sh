@@ -8,7 +8,7 @@ old_servers=/var/tmp/howdah-old-servers
 start_old_server() {
     local prefix=$old_servers/$1
     command -v micromamba >/dev/null || die "PostgreSQL $1 cannot be installed without micromamba. Install it from conda-forge."
-    [[ -x $prefix/bin/postgres ]] || (umask 022 && micromamba create -q -y -p "$prefix" -c conda-forge --override-channels "postgresql=$1" tzdata "${@:2}")
+    [[ -x $prefix/bin/postgres ]] || (umask 022 && "$root/tests/lab/outside" micromamba create -q -y -p "$prefix" -c conda-forge --override-channels "postgresql=$1" tzdata "${@:2}")
     tar -c -C / --exclude='*.a' --exclude=include "${prefix#/}" | as_root old1 tar -x -C /
     as_root old1 systemctl stop "old$1" 2>/dev/null || :
     # shellcheck disable=SC2016 # expanded on the host
