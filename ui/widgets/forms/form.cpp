@@ -163,8 +163,9 @@ void Form::showRow(const QString &field)
     row.editor->setVisible(visible);
     if (row.help != nullptr)
         row.help->setVisible(visible);
-    // An empty field is no mistake until the user has been in it.
-    row.message->setVisible(!message.isEmpty() && (row.isVisited || !isEmpty(row.editor)));
+    // An empty field, or one that is being filled in for the first time, is no mistake until the user has left it.
+    const bool isUnfinished = isEmpty(row.editor) || (row.isBeingFilled && typedInto(row.editor)->hasFocus());
+    row.message->setVisible(!message.isEmpty() && (row.isVisited || !isUnfinished));
 }
 
 std::vector<std::pair<QString, FieldMessage>> Form::setMessages(
@@ -231,7 +232,10 @@ void Form::setVisited(const QString &field)
 
 bool Form::eventFilter(QObject *watched, QEvent *event)
 {
-    if (event->type() == QEvent::FocusOut) {
+    if (event->type() == QEvent::FocusIn) {
+        for (Row &row : rows_)
+            row.isBeingFilled = typedInto(row.editor) == watched && isEmpty(row.editor);
+    } else if (event->type() == QEvent::FocusOut) {
         // After a click, the message waits for the next edit, because it would move the control under the pointer.
         const bool isClick = static_cast<QFocusEvent *>(event)->reason() == Qt::MouseFocusReason;
         for (auto row = rows_.begin(); row != rows_.end(); ++row) {

@@ -67,6 +67,7 @@ private:
         bool announcedValue = false; ///< the fold has opened for the non-default value
         QString announcedMessage;    ///< the message for which the fold has opened
         bool isVisited = false;
+        bool isBeingFilled = false;
     };
 
     const QString page_;

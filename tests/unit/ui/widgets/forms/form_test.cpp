@@ -7,6 +7,7 @@
 #include <QFocusEvent>
 #include <QLabel>
 #include <QLineEdit>
+#include <QTest>
 #include <QVBoxLayout>
 
 namespace howdah::test {
@@ -19,6 +20,27 @@ const QLabel *labelSaying(const QWidget &form, const QString &text)
             return label;
     }
     return nullptr;
+}
+
+TEST(Form, NoMessageMovesTheFieldsDuringTheFirstEntryOrAClick)
+{
+    ui::Form form;
+    auto *address = new QLineEdit;
+    auto *server = new QLineEdit;
+    form.addField("to", "Address", address);
+    form.addField("server", "Server", server);
+    form.show();
+    form.activateWindow();
+    ASSERT_TRUE(QTest::qWaitFor([&] { return address->hasFocus(); }));
+    address->setText("d");
+    EXPECT_TRUE(form.setMessages({{"to", {true, "no address", {}}}}).empty());
+    const QLabel *message = labelSaying(form, "no address");
+    ASSERT_NE(message, nullptr);
+    EXPECT_FALSE(message->isVisible());
+    server->setFocus(Qt::MouseFocusReason);
+    EXPECT_FALSE(message->isVisible());
+    EXPECT_TRUE(form.setMessages({{"to", {true, "no address", {}}}}).empty());
+    EXPECT_TRUE(message->isVisible());
 }
 
 TEST(Form, AnEmptyFieldHasNoMessageUntilItWasVisited)
