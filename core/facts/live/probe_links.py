@@ -16,6 +16,7 @@ from typing import Any, List, Optional, Tuple
 
 CONNECT_SECONDS = 2.5
 RESPONSE_SECONDS = 1
+PEER_RESPONSE_SECONDS = 0.1  # etcd's peer port often leaves the request unanswered
 PATHS = {"patroni": b"/liveness", "etcd": b"/version", "etcd-peer": b"/version"}
 TOTAL_RETRANS_OFFSET = 100  # in struct tcp_info
 
@@ -54,6 +55,8 @@ def probe(words: str, context: Optional[ssl.SSLContext], results: List[str]) -> 
                 link.settimeout(RESPONSE_SECONDS)
                 with context.wrap_socket(link) if context else link as stream:
                     stream.sendall(b"GET %s HTTP/1.0\r\n\r\n" % PATHS[service])
+                    if service == "etcd-peer":
+                        stream.settimeout(PEER_RESPONSE_SECONDS)
                     stream.makefile("rb").read(65536)
 
 
