@@ -41,6 +41,7 @@ class Host:
         self.write("unit", "NRestarts=0\nActiveState=active\n")
         self.write("journal")
         self.program("systemctl", 'if [ "$1" = show ]; then cat unit; else echo "$*" >>changes; : >journal; fi')
+        self.program("id", "echo 1000")  # root renames only directories of postgres
         self.program("journalctl", "cat journal")
         self.program("patronictl", 'cat >/dev/null; echo "patronictl $3 $4" >>changes')
         self.program("sync", 'echo "$*" >>synced')

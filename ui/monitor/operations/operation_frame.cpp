@@ -90,6 +90,7 @@ OperationFrame::OperationFrame(Workspace &workspace, const Texts &texts, QWidget
     layout->setContentsMargins(18, 14, 18, 12);
     layout->setSpacing(12);
     auto *questions = new QuestionStack(workspace.interaction);
+    questions->setParent(this); // first in the focus chain
     questions->installEventFilter(this);
     layout->addWidget(scroll_, 1);
     layout->addWidget(questions); // below the inputs, which would otherwise move
@@ -224,6 +225,10 @@ void OperationFrame::showEvent(QShowEvent *event)
 {
     QList<QWidget *> widgets; // a subclass has added its inputs after the buttons
     appendFocusable(layout(), widgets);
+    std::stable_partition(widgets.begin(), widgets.end(),
+                          [questions = findChild<QuestionStack *>()](const QWidget *widget) {
+                              return widget == questions || questions->isAncestorOf(widget);
+                          });
     for (qsizetype i = 1; i < widgets.size(); ++i)
         setTabOrder(widgets[i - 1], widgets[i]);
     // Near the top of its window, so that it can grow downward without moving.
