@@ -161,7 +161,7 @@ QStringList recordedChanges(const PlanContext &context)
     });
     QStringList lines = changeLines(changes);
     for (const Database &database : record->project.postgres.databases) {
-        if (!databaseNames(context.project).contains(database.name))
+        if (std::ranges::count(context.project.postgres.databases, database.name, &Database::name) == 0)
             lines << SummaryText::tr("Stop managing database %1; it is not dropped").arg(shortLine(database.name));
     }
     return lines;
