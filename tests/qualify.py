@@ -27,7 +27,7 @@ import yaml  # type: ignore
 TABLE = "howdah_qualification"
 PARAMETER, VALUE = "max_files_per_process", "1017"  # harmless, and it requires a restart
 FIND_DATA = """
-ls -d /etc/patroni*.yml /etc/patroni/*.yml /var/lib/howdah/clusters/* /var/lib/etcd*/*/member /var/lib/etcd*/member 2>/dev/null
+ls -d /etc/patroni*.yml /var/lib/howdah/clusters/* /var/lib/etcd*/*/member /var/lib/etcd*/member 2>/dev/null
 for directory in /var/lib/postgresql /var/lib/pgsql "$@"; do [ ! -d "$directory" ] || find "$directory/" -maxdepth 4 -name PG_VERSION; done
 grep -hxE 'postgres|postmaster|patroni|etcd' /proc/[0-9]*/comm 2>/dev/null
 true
