@@ -133,6 +133,7 @@ pooler_part() {
 # HAProxy's own metrics show neither of these faults.
 balancer_part() {
     bounded() { timeout -k 1 "$@"; }
+    [ -r "$haproxy_config" ] || return
     closed_servers "$haproxy_config" | sort -u | sed 's/.*/howdah_balancer_server_closed{member="&"} 1/'
     for listen_port in $haproxy_ports; do
         listeners=$(bounded 10 ss -Hltnp "sport = :$listen_port") || return

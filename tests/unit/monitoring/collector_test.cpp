@@ -135,6 +135,9 @@ TEST_F(CollectorScript, ReportsAClosedServerPortAndAnUnboundPort)
     run("fast");
     EXPECT_THAT(metrics("balancer"), testing::StartsWith("howdah_balancer_server_closed{member=\"pg2\"} 1\n"
                                                          "howdah_balancer_port_unbound{port=\"5001\"} 1\n#"));
+    QFile::remove(haproxyConfig);
+    run("fast");
+    EXPECT_THAT(metrics("balancer"), HasSubstr("howdah_collector_success{part=\"balancer\"} 0\n"));
 }
 
 TEST_F(CollectorScript, DoesNotGuessWhoHoldsTheVirtualIp)
