@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/member_report.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -13,9 +14,31 @@ namespace {
 /// PostgreSQL's default. After its host has lost power, a replica cannot use its slot for this long.
 constexpr std::chrono::seconds walSenderTimeout(60);
 
-WaitState judgeMember(const ClusterStatus &status, const QString &member, const WaitInput &input, bool awaitsCopy)
+/// Why the member cannot start; "" = it may still. An error can be older than the step that has repaired it, so it counts only after
+/// Patroni has had a cycle to try again.
+QString fatalStartError(const Project &project, const QString &member, const WaitInput &input)
+{
+    const HostFacts &own = hostIn(input.facts, member);
+    if (input.elapsed.count() <= project.patroni.loopWait || own.live
+        || (own.patroni && !reportedState(own).hasFailed()))
+        return {};
+    if (const std::vector<StartFailure> failures = startFailuresOf(project.cluster, member, input.facts);
+        !failures.empty())
+        return failures.front().message;
+    const QString logged = own.lastWords.value(project.patroniUnit());
+    return own.patroni && !isDivergenceError(logged) ? logged : QString();
+}
+
+WaitState judgeMember(const Project &project, const ClusterStatus &status, const QString &member,
+                      const WaitInput &input, bool awaitsCopy)
 {
     using enum WaitState::Kind;
+    if (const QString cause = fatalStartError(project, member, input); !cause.isEmpty())
+        return WaitState::failed({ErrorKind::NotConverged,
+                                  WorkflowText::tr("PostgreSQL on %1 cannot start").arg(member),
+                                  advise(WorkflowText::tr("Restart no other member. Find the cause with %1."),
+                                         {taskCommand(TaskId::Status)}),
+                                  cause, QStringLiteral("start-failed")});
     if (const MemberState own = reportedState(hostIn(input.facts, member));
         awaitsCopy && (own.isBeingCreated() || own.isStarting()))
         return {Progressing, QStringLiteral("%1: %2").arg(member, QString(own))};
@@ -55,7 +78,7 @@ Wait waitForReplica(const Project &project, const QString &member, bool awaitsCo
 {
     return {WorkflowText::tr("%1 is running as a replica").arg(member),
             awaitsCopy ? std::chrono::minutes(3) : electionLimit(project), [=](const WaitInput &input) {
-                return judgeMember(clusterStatus(project, input.facts), member, input, awaitsCopy);
+                return judgeMember(project, clusterStatus(project, input.facts), member, input, awaitsCopy);
             }};
 }
 
@@ -66,10 +89,14 @@ Wait waitUntilHealthy(const Project &project)
                 const ClusterStatus status = clusterStatus(project, input.facts);
                 if (status.isHealthy() && hasEveryCheckReported(status))
                     return WaitState{Met};
-                const auto progresses = [&](const MemberStatus &member) {
-                    return judgeMember(status, member.name, input, false).kind == Progressing;
-                };
-                return WaitState{std::ranges::any_of(status.members, progresses) ? Progressing : Pending};
+                WaitState all;
+                for (const MemberStatus &member : status.members) {
+                    const WaitState one =
+                        judgeMember(project, status, member.name, {input.facts, input.output, input.elapsed}, false);
+                    if (one.kind == Progressing || (one.kind == Failed && all.kind == Pending))
+                        all = one;
+                }
+                return all;
             }};
 }
 

@@ -23230,6 +23230,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1: done</source>
         <translation>%1: fertig</translation>
     </message>
+    <message>
+        <source>PostgreSQL on %1 cannot start</source>
+        <translation>PostgreSQL auf %1 kann nicht starten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>

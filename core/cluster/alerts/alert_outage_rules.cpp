@@ -3,6 +3,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/what_if.h"
 #include "core/cluster/status/data_disk.h"
+#include "core/cluster/status/member_report.h"
 #include "core/facts/host/fstab.h"
 #include "core/remote/command.h"
 
@@ -105,10 +106,7 @@ std::optional<Alert> explainedOutage(const AlertInput &input, const MemberStatus
                           "-m 700 %2.")
                 .arg(member.name, shellQuoted(directory)));
     // Patroni tries pg_rewind once. One that fails halfway, for example on a full disk, leaves data that never starts.
-    static const QRegularExpression diverged(QStringLiteral(
-        "requested timeline \\d+ (does not contain minimum recovery point|is not a child of this server's history)"
-        "|could not locate a valid checkpoint record"));
-    if (words.contains(diverged) && !input.status.leader.isEmpty() && input.status.leader != member.name)
+    if (isDivergenceError(words) && !input.status.leader.isEmpty() && input.status.leader != member.name)
         return alertOn(
             member.name, AlertKind::Timeline, AlertLevel::Problem,
             AlertText::tr("%1 cannot start, because its data has diverged or its rewind has failed.").arg(member.name),

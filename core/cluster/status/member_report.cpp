@@ -7,6 +7,7 @@
 
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -125,6 +126,14 @@ std::vector<StartFailure> startFailuresOf(const QString &cluster, const QString 
         return failure.source == u"cluster" && current.value(failure.name).left(longestReportedText) != failure.value;
     });
     return failures;
+}
+
+bool isDivergenceError(const QString &message)
+{
+    static const QRegularExpression diverged(QStringLiteral(
+        "requested timeline \\d+ (does not contain minimum recovery point|is not a child of this server's history)"
+        "|could not locate a valid checkpoint record"));
+    return message.contains(diverged);
 }
 
 QString memberThatFailsToStart(const QString &patroniUnit, const ClusterFacts &facts)

@@ -90,6 +90,8 @@ struct MemberReport {
 /// Those of the member's report that still apply. A member whose Patroni is stopped judges an outdated copy of the dynamic configuration.
 [[nodiscard]] std::vector<StartFailure> startFailuresOf(const QString &cluster, const QString &member,
                                                         const ClusterFacts &facts);
+/// An error at start that pg_rewind may repair.
+[[nodiscard]] bool isDivergenceError(const QString &message);
 /// The first member whose server is down with an error in its log; "" = none.
 [[nodiscard]] QString memberThatFailsToStart(const QString &patroniUnit, const ClusterFacts &facts);
 

@@ -78,10 +78,9 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
     const std::shared_ptr<Transport> leader = session.transports().value(status.leader);
     if (!leader)
         return fail(
-            {ErrorKind::NotConverged,
-             WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
+            {ErrorKind::NotConverged, WorkflowText::tr("cluster %1 has no leader").arg(project.cluster),
              advise(WorkflowText::tr("Find the cause with %1, then deploy again."), {taskCommand(TaskId::Status)}),
-             {}});
+             last.state.error.evidence});
     markAsServed(project.id);
     const bool isStandby = status.site && status.site->role == SiteRole::Standby;
     Result<> served = isStandby ? verifyStandbySite(status, project, *leader, stop) : Result<>();
@@ -102,8 +101,7 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
         return fail(
             {ErrorKind::NotConverged,
              WorkflowText::tr("every host matches the project, but %1 is not healthy: %2").arg(project.cluster, why),
-             unhealthyHint(status, session.options().projectFile),
-             {}});
+             unhealthyHint(status, session.options().projectFile), last.state.error.evidence});
     return served;
 }
 

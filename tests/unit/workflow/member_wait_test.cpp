@@ -6,6 +6,7 @@
 
 #include <gtest/gtest.h>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 
 namespace howdah::test::member_wait_test {
@@ -41,6 +42,54 @@ TEST(MemberWait, OnlyAReplicaThatIsCatchingUpGetsMoreTime)
     }
     EXPECT_EQ(judged(waitForReplica(project, "pg3"), withPg3("start failed"), 90s, true), Failed);
     EXPECT_EQ(judged(waitUntilHealthy(project), withPg3("start failed"), 90s, true), Pending);
+}
+
+ClusterFacts withFailedPg3(const char *state, const char *error)
+{
+    ClusterFacts facts = withPg3(state);
+    facts["pg3"].live.reset();
+    facts["pg3"].patroni = QJsonObject{{"state", state}};
+    facts["pg3"].lastWords = {{LiveCluster().project.patroniUnit(), error}};
+    return facts;
+}
+
+TEST(MemberWait, AFatalErrorAtStartEndsTheWaitWithItsCause)
+{
+    const Project project = LiveCluster().project;
+    const char *error = "FATAL: could not access file \"pg_cron\"";
+    for (const Wait &wait :
+         {waitUntilHealthy(project), waitForReplica(project, "pg3"), waitForReplica(project, "pg3", true)}) {
+        const WaitState state = wait.check({withFailedPg3("start failed", error), {}, 12s, false});
+        EXPECT_EQ(state.kind, Failed);
+        EXPECT_EQ(state.error.code, "start-failed");
+        EXPECT_EQ(state.error.evidence, error);
+    }
+}
+
+TEST(MemberWait, AnErrorThatPatroniMayStillRepairDoesNotEndTheWait)
+{
+    const Project project = LiveCluster().project;
+    for (const Wait &wait : {waitUntilHealthy(project), waitForReplica(project, "pg3")}) {
+        EXPECT_EQ(judged(wait, withFailedPg3("start failed", "FATAL: from before the repair"), 2s), Pending);
+        EXPECT_EQ(judged(wait, withFailedPg3("starting", "FATAL: from before the repair"), 20s), Progressing);
+        const char *diverged = "FATAL: requested timeline 4 is not a child of this server's history";
+        EXPECT_EQ(judged(wait, withFailedPg3("start failed", diverged), 20s), Pending);
+    }
+}
+
+TEST(MemberWait, APatroniThatCannotStartEndsTheWaitOnlyIfTheMemberCheckConfirmsIt)
+{
+    const Project project = LiveCluster().project;
+    ClusterFacts facts = withFailedPg3("stopped", "ValueError: from before the repair");
+    facts["pg3"].patroni.reset();
+    EXPECT_EQ(judged(waitForReplica(project, "pg3"), facts, 20s), Pending);
+    const QJsonDocument state(
+        QJsonObject{{"time", facts["pg3"].clock / 1000},
+                    {"faults", QJsonArray()},
+                    {"start_failures", QJsonArray{QJsonObject{{"program", "Patroni"}, {"message", "bad key"}}}}});
+    facts["pg3"].files.insert(MemberCheckNames{project.cluster}.stateFile(),
+                              {.kind = FileKind::File, .content = Secret(state.toJson())});
+    EXPECT_EQ(waitForReplica(project, "pg3").check({facts, {}, 20s, false}).error.evidence, "bad key");
 }
 
 TEST(MemberWait, WaitsForALoadBalancerThatHasNotSeenTheLeaderYet)
