@@ -2,7 +2,7 @@
 # A host with its own kernel: a QEMU guest. It is filled like a container, and its tree is copied to a root disk at the first boot.
 # SPDX-License-Identifier: MIT
 
-readonly TREE_VM_PACKAGES='linux-image-amd64 initramfs-tools zstd systemd-timesyncd'
+readonly TREE_VM_PACKAGES='linux-image-amd64 initramfs-tools zstd systemd-timesyncd qemu-system-x86'
 
 host_is_vm() { [ "$(host_get "$1" os)" = 13-vm ]; }
 
@@ -37,18 +37,20 @@ vm_make_root_disk() {
 }
 
 # QEMU is both the leader and the supervisor. With cache=unsafe, what the guest has written survives in this machine's page cache.
-# It has one CPU, because with two, QEMU 7.2 sometimes crashes the kernel while that patches its own code.
+# QEMU is Debian 13's, from the guest's tree. With two CPUs, Debian 12's sometimes crashes the kernel while that patches its own code, and
+# with one, the guest is too slow for the time limits of `status`.
 vm_boot() {
     local name=$1 dir=$HOSTS/$1 tap disk=(-device "nvme,drive=data,serial=$1")
-    command -v qemu-system-x86_64 >/dev/null || die "$name requires QEMU; run tests/lab/install-deps systems"
+    local usr=$dir/root/usr libraries=$dir/root/usr/lib/x86_64-linux-gnu
     [ -e "$dir/root.img" ] || vm_make_root_disk "$name"
     [ ! -e "$dir/unplugged" ] || disk=()
     tap=$(network_device "$name")
     ip link show dev "$tap" >/dev/null 2>&1 || ip tuntap add dev "$tap" mode tap
     ip link set dev "$tap" master "$LAB_BRIDGE" up
-    setsid qemu-system-x86_64 -accel "${HOWDAH_LAB_ACCEL:-tcg}" -nodefaults -display none -m 2G \
+    QEMU_MODULE_DIR=$libraries/qemu setsid "$libraries/ld-linux-x86-64.so.2" --library-path "$libraries" "$usr/bin/qemu-system-x86_64" \
+        -L "$usr/share/qemu" -L "$usr/share/seabios" -accel "${HOWDAH_LAB_ACCEL:-tcg}" -nodefaults -display none -smp 2 -m 2G \
         -kernel "$dir/root/vmlinuz" -initrd "$dir/root/initrd.img" \
-        -append 'root=/dev/vda ro console=ttyS0 quiet panic=1 net.ifnames=0 mitigations=off cryptomgr.notests init_on_alloc=0 norandmaps' \
+        -append 'root=/dev/vda ro console=ttyS0 quiet panic=1 net.ifnames=0 mitigations=off cryptomgr.notests init_on_alloc=0 transparent_hugepage=never norandmaps' \
         -drive "file=$dir/root.img,format=raw,if=virtio,cache=unsafe" \
         -drive "file=$dir/disk1.img,format=raw,if=none,id=data,cache=unsafe" "${disk[@]}" -device virtio-rng-pci -device i6300esb \
         -netdev "tap,id=net,ifname=$tap,script=no,downscript=no" \
