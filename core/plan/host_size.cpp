@@ -20,7 +20,11 @@ qint64 dataDisk(const Project &project, const Host &host, const HostFacts &facts
         for (const QString &mountPoint : project.disks.mountPoints) {
             if (!liesIn(dataParent, mountPoint))
                 continue;
-            if (const BlockDevice *device = facts.device(host.devices.value(mountPoint)); device != nullptr)
+            // The name in the project can be gone after a reboot, or belong to another disk.
+            const Mount *mount = facts.mountAt(mountPoint);
+            if (const BlockDevice *device =
+                    facts.device(mount != nullptr ? mount->source : host.devices.value(mountPoint));
+                device != nullptr)
                 return device->size;
         }
     }
