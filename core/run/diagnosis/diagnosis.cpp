@@ -102,7 +102,10 @@ QString decisiveLine(const FailureOutput &output)
 Diagnosis diagnose(const FailureOutput &output)
 {
     const QString own = decisiveLine(output);
-    const QStringList diagnostics = isAnswered(output.lines) ? QStringList() : output.diagnostics;
+    QStringList diagnostics = isAnswered(output.lines) ? QStringList() : output.diagnostics;
+    // sudo logs the text of Howdah's scripts, which has the words of every error.
+    static const QRegularExpression sudo(QStringLiteral(R"(^\s*\S+ : (?:\(command continued\)|.*; COMMAND=))"));
+    diagnostics.removeIf([](const QString &line) { return line.contains(sudo); });
     for (const CompiledPattern &known : compiledPatterns()) {
         QRegularExpressionMatch match;
         QString line;

@@ -21,7 +21,8 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host ran out of memory"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Add memory to the host or lower the memory settings, then try again.")},
 
-    {"host-restarting", u"Transaction for \\S+ is destructive \\(\\S+ has '\\w+' job queued",
+    {"host-restarting",
+     u"^howdah-error host-restarting|Transaction for \\S+ is destructive \\(\\S+ has '\\w+' job queued",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the host is rebooting or shutting down"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Wait until the host is up, then try again.")},
 

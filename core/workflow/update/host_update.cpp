@@ -16,6 +16,7 @@
 #include "core/project/availability/virtual_ip.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
+#include "core/tools/host_script.h"
 #include "core/workflow/operation/operation_change.h"
 #include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/update/newer_packages.h"
@@ -153,8 +154,7 @@ void HostUpdate::addTo(StepBuilder &step)
     restartOutdatedServices(context_, host_, newer_.keys(), step);
     for (const UnreadSettings *mark : {&patroni_, &etcd_, &haproxy_, &keepalived_})
         mark->settle(step);
-    step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-n"), QStringLiteral("60"),
-                                        QStringLiteral("--no-pager"), QStringLiteral("-o"), QStringLiteral("cat")}));
+    step.diagnoseWith(Command::script(hostScript("diagnose_update.sh")).shownAs(QStringLiteral("journalctl -n 60")));
 }
 
 bool HostUpdate::leavesService() const

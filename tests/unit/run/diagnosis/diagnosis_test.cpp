@@ -158,6 +158,17 @@ TEST(Diagnosis, TheCleanShutdownOfAReplicaDoesNotExplainAFailedRestart)
     EXPECT_THAT(error.what.toStdString(), testing::HasSubstr("patroni_demo.service"));
 }
 
+TEST(Diagnosis, AShutdownExplainsATerminatedCommandAndTheLogOfSudoDoesNot)
+{
+    QStringList journal{"   admin : PWD=/ ; USER=root ; COMMAND=/usr/bin/sh -c 'echo No space left on device'",
+                        "   admin : (command continued) active/exited | failed/*) state=ended"};
+    const Diagnosis unexplained = diagnose({{"Terminated"}, {}, journal});
+    EXPECT_EQ(unexplained.code, "");
+    EXPECT_EQ(unexplained.evidence, QStringList{"Terminated"});
+    journal << "howdah-error host-restarting";
+    EXPECT_EQ(diagnose({{"Terminated"}, {}, journal}).code, "host-restarting");
+}
+
 TEST(Diagnosis, LeavesAFailureThatNothingExplains)
 {
     const Error error{ErrorKind::RemoteExit, "it failed", "look", "one\ntwo"};
