@@ -3617,6 +3617,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>%1 cannot start, because its data has diverged or its rewind has failed.</source>
         <translation>%1 kann nicht starten, weil seine Daten abweichen oder das Zurückspulen fehlgeschlagen ist.</translation>
     </message>
+    <message>
+        <source>Patroni and PostgreSQL are stopped on %1.</source>
+        <translation>Patroni und PostgreSQL sind auf %1 gestoppt.</translation>
+    </message>
+    <message>
+        <source>Start Patroni on %1.</source>
+        <translation>Starten Sie Patroni auf %1.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>

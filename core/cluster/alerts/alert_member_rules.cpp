@@ -152,6 +152,13 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
     const bool isIdle = waitsForTheNextWrite(input.facts, member, input.status.leader);
     if (const std::optional<Alert> explained = explainedOutage(input, member); explained && !isIdle)
         return *explained;
+    // Patroni's list keeps a stopped member until its key expires.
+    if (const HostFacts &facts = hostIn(input.facts, member.name);
+        !facts.patroni && facts.unit(input.project.patroniUnit()).active == u"inactive")
+        return alertOn(member.name, AlertKind::MemberState, AlertLevel::Warning,
+                       AlertText::tr("Patroni and PostgreSQL are stopped on %1.").arg(member.name), {},
+                       withCommand(AlertText::tr("Start Patroni on %1.").arg(member.name),
+                                   taskCommand(TaskId::Start, "PROJECT %1 patroni", member.name)));
     const bool failed = member.state.hasFailed() || member.state.hasCrashed();
     Alert alert = alertOn(
         member.name, AlertKind::MemberState, failed ? AlertLevel::Problem : AlertLevel::Warning,

@@ -53,6 +53,17 @@ protected:
     LiveCluster cluster_;
 };
 
+TEST_F(StoppedMember, NobodyIsToldToWaitForAPatroniThatWasStopped)
+{
+    stop("pg2", "stopped");
+    EXPECT_TRUE(cluster_.alert(AlertKind::MemberState).value_or(Alert()).next.tasks.empty());
+    cluster_.facts["pg2"].patroni.reset();
+    cluster_.facts["pg2"].units["patroni_demo.service"].active = "inactive";
+    const Alert alert = cluster_.alert(AlertKind::MemberState).value_or(Alert());
+    ASSERT_EQ(alert.next.tasks.size(), 1U);
+    EXPECT_EQ(alert.next.tasks.front().id, TaskId::Start);
+}
+
 TEST_F(StoppedMember, AnUnmountedDiskIsNamedAndNoFailoverIsAdvised)
 {
     stop("pg1", {});
