@@ -51,6 +51,38 @@ QString manualTitle(const QString &page)
     return text.section(QLatin1String("\n# "), 1, 1).section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('`'));
 }
 
+QString currentManualPage(const QString &page)
+{
+    static const std::map<QString, QString> merged{{QStringLiteral("failure-modes"), QStringLiteral("troubleshooting")},
+                                                   {QStringLiteral("playbook"), QStringLiteral("import")},
+                                                   {QStringLiteral("repositories"), QStringLiteral("backups")},
+                                                   {QStringLiteral("wsl"), QStringLiteral("install")}};
+    if (const auto found = merged.find(page); found != merged.end())
+        return found->second;
+    return manualPages().contains(page) ? page : QString();
+}
+
+QString headingAnchor(const QString &heading)
+{
+    static const QRegularExpression punctuation(QStringLiteral(R"([^\w\- ])"),
+                                                QRegularExpression::UseUnicodePropertiesOption);
+    return heading.toLower().remove(punctuation).replace(QLatin1Char(' '), QLatin1Char('-'));
+}
+
+QString manualSectionText(const QString &page, const QString &anchor)
+{
+    static const QRegularExpression heading(QStringLiteral(R"(\n(##+) (.+))"));
+    const QString text = manualText(page);
+    QRegularExpressionMatch first;
+    for (const QRegularExpressionMatch &match : heading.globalMatch(text)) {
+        if (first.hasMatch() && match.capturedLength(1) <= first.capturedLength(1))
+            return text.mid(first.capturedStart(1), match.capturedStart() - first.capturedStart(1));
+        if (!first.hasMatch() && headingAnchor(match.captured(2)) == anchor)
+            first = match;
+    }
+    return first.hasMatch() ? text.mid(first.capturedStart(1)) : QString();
+}
+
 std::vector<ManualSection> searchManual(const QStringList &words)
 {
     static const QRegularExpression heading(QStringLiteral(R"(\n(?=##+ ))"));

@@ -39,12 +39,13 @@ int searchPages(const QString &words)
     return Failed;
 }
 
-/// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-data-is-lost".
+/// `link` is a page's name, or the target of a link in the manual: "recovery.md#all-data-is-lost" is one section.
 int printManualPage(const QString &link)
 {
     const QString page = link.section(u'#', 0, 0).section(QLatin1String(".md"), 0, 0);
-    if (manualPages().contains(page)) {
-        for (const QString &line : manualText(page).trimmed().split(u'\n'))
+    if (const QString current = currentManualPage(page); !current.isEmpty()) {
+        const QString section = manualSectionText(current, link.section(u'#', 1));
+        for (const QString &line : (section.isEmpty() ? manualText(current) : section).trimmed().split(u'\n'))
             print(line);
         return Success;
     }
@@ -64,7 +65,7 @@ void addManualCommand(CLI::App &app, Arguments &arguments, int &code)
 {
     const auto page = std::make_shared<QString>();
     CLI::App *command = app.add_subcommand("manual", "List the pages of the manual, print one, or search them");
-    arguments.text(command, "page", *page, "Page to print, such as troubleshooting or recovery.md", pageKind);
+    arguments.text(command, "page", *page, "Page or section to print, such as recovery or alerts#no-leader", pageKind);
     const auto words = std::make_shared<QString>();
     arguments.text(command, "--search", *words, "List the sections that contain all of these words")->excludes("page");
     command->footer("The pages are Markdown. To follow a link, pass its target as the page. A word that names no page "

@@ -259,6 +259,7 @@ QString alertText(const std::vector<Alert> &alerts, const ClusterStatus &status)
         text += QStringLiteral("  next:  %1\n").arg(withoutCommand(first.next));
         if (const Advice command = commandFor(first); !command.isEmpty())
             text += QStringLiteral("  run:   %1\n").arg(command);
+        text += QStringLiteral("  help:  howdahctl manual alerts#%1\n").arg(name(first.kind));
         for (const std::size_t index : group.consequences)
             text += QStringLiteral("    so: %1\n").arg(alerts[index].what);
     }

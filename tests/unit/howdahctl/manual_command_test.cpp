@@ -42,6 +42,27 @@ TEST(ManualCommand, PrintsAPageByItsNameOrByALink)
     }
 }
 
+TEST(ManualCommand, AcceptsTheNamesOfMergedPages)
+{
+    const QTemporaryDir folder;
+    const QMap<QString, QString> merged{{"failure-modes", "troubleshooting"},
+                                        {"playbook.md", "import"},
+                                        {"repositories", "backups"},
+                                        {"wsl", "install"}};
+    for (const QString &former : merged.keys())
+        EXPECT_EQ(runHowdahctl(folder.path(), {"manual", former}).out, sourceOfPage(merged[former]));
+}
+
+TEST(ManualCommand, PrintsOneSectionWithItsSubsections)
+{
+    const QTemporaryDir folder;
+    const QByteArray middle = runHowdahctl(folder.path(), {"manual", "recovery.md#etcd-has-lost-quorum"}).out;
+    EXPECT_TRUE(middle.startsWith("## ") && sourceOfPage("recovery").contains(middle + "\n## "));
+    EXPECT_TRUE(middle.contains("\n### ") && !middle.contains("\n## "));
+    const QByteArray last = runHowdahctl(folder.path(), {"manual", "alerts#heartbeat"}).out;
+    EXPECT_TRUE(last.startsWith("## heartbeat\n") && sourceOfPage("alerts").endsWith(last));
+}
+
 TEST(ManualCommand, AnUnknownPageIsAUsageError)
 {
     const QTemporaryDir folder;

@@ -18,6 +18,7 @@
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
+#include <QTemporaryDir>
 
 namespace howdah::test::promised_output_test {
 namespace {
@@ -214,6 +215,17 @@ TEST_F(PromisedOutput, OfStatusAndOperations)
     const QJsonValue status = ask(0, {"status"});
     EXPECT_TRUE(status["members"].isArray() && status["alerts"].isArray()) << "more of them: status.txt, alerts.txt";
     expectPromised("operation.txt", {ask(0, {"reload", "pg1", "--yes"})});
+}
+
+TEST_F(PromisedOutput, OfStatusLeadsFromAnAlertToItsEntry)
+{
+    answer("127.0.0.1", recorded("recovery/debian13-leader-power-cut"));
+    project("demo", 1);
+    const QJsonValue status = ask(1, {"status"});
+    const QString kind = status["alerts"][status["alert_groups"][0]["alerts"][0].toInt()]["kind"].toString();
+    EXPECT_TRUE(run({"status"}).out.contains("howdahctl manual alerts#" + kind.toUtf8() + '\n'));
+    const QTemporaryDir folder;
+    EXPECT_TRUE(runHowdahctl(folder.path(), {"manual", "alerts#" + kind}).out.startsWith("## " + kind.toUtf8()));
 }
 
 TEST_F(PromisedOutput, OfErrors)

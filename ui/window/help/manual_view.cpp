@@ -3,7 +3,6 @@
 #include "core/manual/manual.h"
 
 #include <QFileInfo>
-#include <QRegularExpression>
 #include <QResizeEvent>
 #include <QTextBlock>
 #include <QTextTable>
@@ -21,14 +20,6 @@ QString manualPageOf(const QString &path)
 {
     const QString page = QFileInfo(path).completeBaseName();
     return manualPages().contains(page) ? page : QStringLiteral("index");
-}
-
-/// As GitHub derives it: "No leader (503)" has the anchor "no-leader-503".
-QString headingAnchor(const QString &heading)
-{
-    static const QRegularExpression punctuation(QStringLiteral(R"([^\w\- ])"),
-                                                QRegularExpression::UseUnicodePropertiesOption);
-    return heading.toLower().remove(punctuation).replace(QLatin1Char(' '), QLatin1Char('-'));
 }
 
 /// Markdown cannot express it, and style sheets do not apply to Markdown.

@@ -50,6 +50,13 @@ TEST(AlertReference, HasOneEntryForEveryKind)
         EXPECT_EQ(entries.count(kind), 1) << kind.toStdString();
 }
 
+TEST(AlertReference, ListsEveryEntryInItsIndex)
+{
+    const QStringList parts = contentOf("/resources/help/alerts.md").split("\n## ");
+    for (const QString &entry : parts.mid(1))
+        EXPECT_TRUE(parts.front().contains("(#" + entry.section('\n', 0, 0) + ')')) << entry.left(30).toStdString();
+}
+
 TEST(AlertReference, HasNoEntryForAnUnknownKind)
 {
     const QStringList kinds = kindNames();
