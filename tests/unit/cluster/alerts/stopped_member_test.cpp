@@ -56,6 +56,10 @@ protected:
 TEST_F(StoppedMember, NobodyIsToldToWaitForAPatroniThatWasStopped)
 {
     stop("pg2", "stopped");
+    cluster_.setList([](QJsonObject &member) {
+        if (member["name"] == "pg2")
+            member["state"] = "stopped";
+    });
     EXPECT_TRUE(cluster_.alert(AlertKind::MemberState).value_or(Alert()).next.tasks.empty());
     cluster_.facts["pg2"].patroni.reset();
     cluster_.facts["pg2"].units["patroni_demo.service"].active = "inactive";
