@@ -1,5 +1,6 @@
 // PostgreSQL is down on a member: the alert must name the cause, and its advice must not lose data.
 
+#include "core/base/task_table.h"
 #include "core/base/text_only.h"
 #include "core/cluster/operation/operation.h"
 #include "tests/support/local_script.h"
