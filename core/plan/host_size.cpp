@@ -22,9 +22,10 @@ qint64 dataDisk(const Project &project, const Host &host, const HostFacts &facts
                 continue;
             // The name in the project can be gone after a reboot, or belong to another disk.
             const Mount *mount = facts.mountAt(mountPoint);
-            if (const BlockDevice *device =
-                    facts.device(mount != nullptr ? mount->source : host.devices.value(mountPoint));
-                device != nullptr)
+            if (const BlockDevice *mounted = mount == nullptr ? nullptr : facts.device(mount->source);
+                mounted != nullptr)
+                return mounted->size;
+            if (const BlockDevice *device = facts.device(host.devices.value(mountPoint)); device != nullptr)
                 return device->size;
         }
     }

@@ -154,7 +154,8 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
         return *explained;
     // Patroni's list keeps a stopped member until its key expires.
     if (const HostFacts &facts = hostIn(input.facts, member.name);
-        !facts.patroni && facts.unit(input.project.patroniUnit()).active == u"inactive")
+        member.state.isStopped() && !facts.live && !facts.patroni
+        && facts.unit(input.project.patroniUnit()).active == u"inactive")
         return alertOn(member.name, AlertKind::MemberState, AlertLevel::Warning,
                        AlertText::tr("Patroni and PostgreSQL are stopped on %1.").arg(member.name), {},
                        withCommand(AlertText::tr("Start Patroni on %1.").arg(member.name),

@@ -26,6 +26,10 @@ TEST(HostSizes, TheSizeOfADataDiskDoesNotDependOnItsName)
     EXPECT_EQ(sizeOf(project, host, facts).disk, 4096);
     facts.devices.pop_back();
     EXPECT_EQ(sizeOf(project, host, facts).disk, 4096);
+
+    host.devices.insert("/data1", "/dev/sdc");
+    facts.mounts.front().source = "/dev/unlisted";
+    EXPECT_EQ(sizeOf(project, host, facts).disk, 4096);
 }
 
 } // namespace

@@ -67,6 +67,12 @@ TEST_F(StoppedMember, NobodyIsToldToWaitForAPatroniThatWasStopped)
     const Alert alert = cluster_.alert(AlertKind::MemberState).value_or(Alert());
     ASSERT_EQ(alert.next.tasks.size(), 1U);
     EXPECT_EQ(alert.next.tasks.front().id, TaskId::Start);
+
+    cluster_.setList([](QJsonObject &member) {
+        if (member["name"] == "pg2")
+            member["state"] = "start failed";
+    });
+    EXPECT_EQ(cluster_.alert(AlertKind::MemberState).value_or(Alert()).level, AlertLevel::Problem);
 }
 
 TEST_F(StoppedMember, AnUnmountedDiskIsNamedAndNoFailoverIsAdvised)
