@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(howdah VERSION 0.10.0 LANGUAGES CXX
+project(howdah VERSION 0.11.0 LANGUAGES CXX
     DESCRIPTION "A highly available PostgreSQL cluster on your own hosts")
 
 list(APPEND CMAKE_MODULE_PATH "${CMAKE_SOURCE_DIR}/packaging/cmake")
