@@ -243,8 +243,11 @@ void MonitorPage::refresh()
     const State state = picture_.state();
     const QString text = picture_.verdict();
     if (!stopped_ && (state != state_ || text != stateText_)) {
-        if (state == State::Problem && state_ != State::Problem)
+        // A repair ends before Monitor sees its effect, and a warning can be the intended result, as after a pause.
+        if (state == State::Problem && state_ != State::Problem) {
             operations_->hideSuccess();
+            Q_EMIT successOutdated();
+        }
         state_ = state;
         stateText_ = text;
         if (state == State::Problem || state == State::Warning)

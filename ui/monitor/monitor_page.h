@@ -61,6 +61,7 @@ Q_SIGNALS:
     /// The worst of what is seen, in words, for the window's mode bar.
     void stateChanged(howdah::ui::State state, const QString &text);
     void alertRaised(const howdah::Alert &alert); ///< a problem that is new
+    void successOutdated();                       ///< the cluster has a problem, and had none before
     void alertingRequested();                     ///< the Alerting step
     void tabRequested(); ///< a menu command is about to open a tab, so this page must come to the front
 

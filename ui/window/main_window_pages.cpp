@@ -122,9 +122,8 @@ void MainWindow::makeSetup()
     });
     connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
         modeBar_->setProject(workspace_->document.title(), state, text);
-        if (state == State::Problem) // a warning can be the intended result, as after a pause
-            status_->say(State::Off, {});
     });
+    connect(monitor_, &MonitorPage::successOutdated, this, [this] { status_->say(State::Off, {}); });
     connect(&monitor_->operations(), &OperationsPanel::succeeded, this,
             [this](const QString &text) { status_->say(State::Ok, text); });
     connect(hosts, &HostsPage::importRequested, menu_->file().import, &QAction::trigger);

@@ -10,6 +10,7 @@ namespace howdah::ui {
 StatusLine::StatusLine(QStatusBar &bar, QAction *showWork)
     : icon_(new StateIcon(State::Ok, 14)), text_(new QLabel), work_(new QToolButton)
 {
+    text_->setObjectName(QStringLiteral("result"));
     text_->setTextFormat(Qt::PlainText);
     text_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
     work_->setAutoRaise(true);

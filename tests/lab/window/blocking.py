@@ -16,8 +16,8 @@ def own(events):
 
 
 def frozen(events):
-    """Waits may be prolonged by the hosts: short ones are nobody's fault."""
-    return [event for event in own(events) if event["ms"] > FROZEN]
+    """An event that only worked is judged by its processor time. One that waited is judged by the clock, unless it painted."""
+    return [event for event in events if event["ms" if event["waits"] > 0 and not event["paints"] else "cpu_ms"] > FROZEN]
 
 
 def worked(events):

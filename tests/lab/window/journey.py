@@ -147,8 +147,7 @@ class Journey:
         self.tell("the cluster is deployed, healthy and verified")
 
     def close(self):
-        p = self.person
-        p.key("ctrl+q")
+        self.person.menu("File", "Quit")
         self.program.wait()
         seen = json.loads(self.program.watchdog.read_text())
         began, ended = self.deploying

@@ -3,6 +3,7 @@
 HOWDAH_DESK_STORE names one of stores.py. A program that is started with a project then finds its secrets there, instead of in a plain file.
 """
 
+import contextlib
 import json
 import os
 import pathlib
@@ -63,6 +64,14 @@ class Program:
         except OSError:
             pass  # root's alone; then it waits for a processor like all others
 
+    def await_secrets(self, project, secrets):
+        """The program writes those of a new project in the background."""
+        for _ in looks(30):
+            with contextlib.suppress(OSError, ValueError):
+                if json.loads(self.store.get(project) if self.store else secrets.read_bytes()):
+                    return
+        raise Lost(f"the secrets of {project} were not stored")
+
     def stop(self):
         if self.process and self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
@@ -83,4 +92,7 @@ class Program:
             store.close()
 
     def wait(self, seconds=30):
-        self.process.wait(timeout=seconds)
+        try:
+            self.process.wait(timeout=seconds)
+        except subprocess.TimeoutExpired:
+            raise Lost(f"the program did not exit within {seconds} s. What is on the screen:\n{Person('howdah').screen()}") from None

@@ -91,7 +91,7 @@ class Questions:
         p.search(lambda node: "Healthy" in node.name and f"{self.leader} is the leader" in node.name, "the leader")
         subprocess.run([LAB, "exec", "lb2", "systemctl", "stop", "haproxy"], check=True)
         try:
-            p.await_text("lb2: no process is listening", 150)
+            p.await_text("lb2: HAProxy is not listening", 150)
             p.picture(self.work / "clusters.png")
         finally:
             subprocess.run([LAB, "exec", "lb2", "systemctl", "start", "haproxy"], check=True)

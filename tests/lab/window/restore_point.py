@@ -16,6 +16,7 @@ def main(howdah, work, project, secrets, known_hosts, name):
     person, program = Person("howdah", patience=120), Program(howdah, work, known_hosts)
     program.start("--secrets", secrets, project)
     try:
+        person.press("Monitor")
         person.await_text("Healthy", 120)
         person.menu("Backups", "Create restore point…")
         person.write("Name", name)

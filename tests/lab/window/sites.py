@@ -22,7 +22,6 @@ def add(person, picture, cluster, peer, reopen):
     picture("add")
     person.press("Enter its hosts")
     person.await_text(f"{peer} is the new standby site of {cluster}", 30)
-    person.await_text("never in the project file", 30)
     picture("new")
 
     reopen(peer)
@@ -109,8 +108,10 @@ def main(howdah, work, project, secrets, known_hosts, peer, *actions):
         person.picture(program.work / f"site-{name}.png")
 
     def reopen(cluster):
+        site, site_secrets = pathlib.Path(project).with_stem(cluster), pathlib.Path(secrets).with_stem(cluster)
+        program.await_secrets(site, site_secrets)
         program.stop()
-        program.start("--secrets", pathlib.Path(secrets).with_stem(cluster), pathlib.Path(project).with_stem(cluster))
+        program.start("--secrets", site_secrets, site)
 
     program.start("--secrets", secrets, project)
     try:

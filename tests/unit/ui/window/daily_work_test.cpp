@@ -22,9 +22,11 @@
 #include "ui/wizard/review/review_page.h"
 #include "ui/wizard/setup_view.h"
 
+#include <QLabel>
 #include <QMessageBox>
 #include <QPushButton>
 #include <QSignalSpy>
+#include <QStatusBar>
 #include <QTabBar>
 #include <QToolButton>
 #include <QUndoStack>
@@ -128,6 +130,27 @@ TEST_F(DailyWork, ASuccessClosesThePanelAndAFailureStays)
     ASSERT_TRUE(panel->isVisible());
     panel->hideSuccess();
     EXPECT_FALSE(panel->isVisible());
+}
+
+TEST_F(DailyWork, ASuccessStaysInTheStatusBarUntilAProblemBegins)
+{
+    const auto line = [&] { return window_.statusBar()->findChild<QLabel *>("result")->text(); };
+    const auto show = [&](bool hasLeader, bool isPaused = false) {
+        LiveSample sample(sampleProject());
+        if (!hasLeader)
+            sample.noLeader();
+        if (isPaused)
+            sample.pause();
+        sample.showIn(workspace());
+    };
+    show(false);
+    Q_EMIT window_.findChild<ui::OperationsPanel *>()->succeeded("Recovered");
+    Q_EMIT window_.findChild<ui::MonitorPage *>()->stateChanged(ui::State::Problem, "the repaired problem");
+    EXPECT_EQ(line(), "Recovered");
+    show(true, true);
+    EXPECT_EQ(line(), "Recovered");
+    show(false);
+    EXPECT_EQ(line(), "");
 }
 
 TEST_F(DailyWork, TheProductionMarkIsSetInTheWindow)
