@@ -23242,6 +23242,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>PostgreSQL on %1 cannot start</source>
         <translation>PostgreSQL auf %1 kann nicht starten</translation>
     </message>
+    <message>
+        <source>Patroni on %1 still holds the leader lock, and has rejected the failover</source>
+        <translation>Patroni auf %1 hält noch die Leader-Sperre und hat den Failover abgelehnt</translation>
+    </message>
+    <message>
+        <source>Release the lock with %1. If no other member becomes the leader, repeat the failover.</source>
+        <translation>Geben Sie die Sperre mit %1 frei. Wenn kein anderes Mitglied Leader wird, wiederholen Sie den Failover.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>

@@ -73,6 +73,17 @@ Error rejectedSwitchover(const Switchover &switchover, const ClusterStatus &now)
                        .arg(now.leader, reasons.join(QStringLiteral("; "))));
 }
 
+/// A member that keeps the leader lock while its server crashes again and again drops a failover to a replica that lags.
+Error rejectedFailover(const QString &leader)
+{
+    return refusal(
+        "request-rejected",
+        WorkflowText::tr("Patroni on %1 still holds the leader lock, and has rejected the failover").arg(leader),
+        advise(
+            WorkflowText::tr("Release the lock with %1. If no other member becomes the leader, repeat the failover."),
+            {taskCommand(TaskId::Stop, "PROJECT %1 patroni", leader)}));
+}
+
 WaitState checkResult(const Operation &operation, const OperationContext &context, const QString &title,
                       const WaitInput &input)
 {
@@ -97,6 +108,8 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
     if (const auto *switchover = std::get_if<Switchover>(&operation);
         switchover != nullptr && answer.text == u"Switchover failed" && isUndisturbedLeader(context.before, now))
         return WaitState::failed(rejectedSwitchover(*switchover, now));
+    if (answer.text == u"Failover failed" && !now.leader.isEmpty() && now.leader == context.before.leader)
+        return WaitState::failed(rejectedFailover(now.leader));
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
     // The next step follows the copy of a new replica, and the start of a member.
     const HostFacts &awaited = hostIn(input.facts, awaitedMember(operation, context.before));

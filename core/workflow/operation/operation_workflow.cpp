@@ -144,7 +144,8 @@ std::optional<Error> operationFailure(const Operation &operation, const RunRepor
         return error;
     if (error->code == u"candidate-behind")
         error->kind = ErrorKind::Blocked;
-    else if (error->code == u"request-rejected" && requestSteps(report.finishedSteps, operation).isEmpty())
+    else if (error->code == u"request-rejected" && error->hint.isEmpty()
+             && requestSteps(report.finishedSteps, operation).isEmpty())
         error->hint = WorkflowText::tr("Nothing was changed.");
     else if (error->code == u"change-taken-back" && std::holds_alternative<PatchConfig>(operation))
         error->hint = WorkflowText::tr("Correct the value, and try again.");

@@ -183,6 +183,17 @@ TEST_F(Operations, AFailoverIsRefusedIfALeaderWasElectedDuringTheReview)
                 HasSubstr("pg1 is the leader and is healthy"));
 }
 
+TEST_F(Operations, AFailoverThatTheLockHolderDropsEndsAtOnceWithTheWayOut)
+{
+    const ClusterState crashing{.states = {{"pg1", "starting"}}};
+    show({crashing});
+    host("pg2").expect({.contains = "POST /failover",
+                        .answer = thenShow({crashing}, http("503 Service Unavailable", "Failover failed"))});
+    const Error error = operate(Failover{"pg2"}, "demo").error.value_or(Error());
+    EXPECT_EQ(error.code, "request-rejected");
+    EXPECT_THAT(error.hint.toStdString(), HasSubstr("howdahctl stop PROJECT pg1 patroni"));
+}
+
 TEST_F(Operations, AFailoverDoesNotContactAHostThatWasUnreachableInTheReview)
 {
     show({{.leader = {}}});
