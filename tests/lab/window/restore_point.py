@@ -17,7 +17,7 @@ def main(howdah, work, project, secrets, known_hosts, name):
     program.start("--secrets", secrets, project)
     try:
         person.press("Monitor")
-        person.await_text("Healthy", 120)
+        person.await_text("streaming", 120)
         person.menu("Backups", "Create restore point…")
         person.write("Name", name)
         person.picture(program.work / "create.png")

@@ -114,6 +114,8 @@ RestoreDialog::RestoreDialog(Workspace &workspace, const QDateTime &moment, QWid
         connect(box, &QComboBox::currentIndexChanged, this, &RestoreDialog::replan);
     for (QCheckBox *box : {inPlace_, badPages_})
         connect(box, &QCheckBox::toggled, this, &RestoreDialog::replan);
+    // A point that was just created arrives with Monitor's next read of the repository.
+    connect(&workspace.monitor, &ClusterMonitor::changed, this, &RestoreDialog::showPoints);
     connect(timeline_, &RestoreTimeline::picked, this,
             [this](qint64 time) { target_->setTime(QDateTime::fromSecsSinceEpoch(time, Qt::UTC)); });
 }
@@ -211,6 +213,16 @@ RestoreOrder RestoreDialog::orderFor(const RecoveryTarget &target) const
     return order;
 }
 
+void RestoreDialog::showPoints()
+{
+    const ClusterMonitor &monitor = workspace().monitor;
+    std::vector<RestorePoint> points = restorePointsOf(monitor.status().withOnlyRepository(orderFor({}).repository));
+    std::erase_if(points, [branches = abandonedTimelines(monitor)](const RestorePoint &point) {
+        return branchAt(branches, point.time).has_value();
+    });
+    target_->setPoints(points);
+}
+
 void RestoreDialog::showRepository()
 {
     const ClusterMonitor &monitor = workspace().monitor;
@@ -226,11 +238,7 @@ void RestoreDialog::showRepository()
                                         || std::ranges::any_of(usable, &BackupStatus::failed));
     std::erase_if(usable, [&](const BackupStatus &backup) { return backup.failed && !badPages_->isChecked(); });
     target_->setBackups(usable);
-    std::vector<RestorePoint> points = restorePointsOf(status);
-    std::erase_if(points, [branches = abandonedTimelines(monitor)](const RestorePoint &point) {
-        return branchAt(branches, point.time).has_value();
-    });
-    target_->setPoints(points);
+    showPoints();
     timeline_->setHistory(restorableStretches(period, abandonedTimelines(monitor)), status.backups, now);
     const QDateTime time = target_->time();
     timeline_->setTarget(time.isValid() ? time.toSecsSinceEpoch() : 0);

@@ -42,6 +42,7 @@ private:
     void planned(ComparedPlan plan) override;
     [[nodiscard]] Choice choice() const;
     [[nodiscard]] RestoreOrder orderFor(const RecoveryTarget &target) const;
+    void showPoints();
     void showRepository();
     void describe(OperationPreview &preview) override;
     void showExtract(const RestoreOrder &restore, const ExtractOrder &order);
