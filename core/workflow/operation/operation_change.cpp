@@ -108,7 +108,10 @@ WaitState checkResult(const Operation &operation, const OperationContext &contex
     if (const auto *switchover = std::get_if<Switchover>(&operation);
         switchover != nullptr && answer.text == u"Switchover failed" && isUndisturbedLeader(context.before, now))
         return WaitState::failed(rejectedSwitchover(*switchover, now));
-    if (answer.text == u"Failover failed" && !now.leader.isEmpty() && now.leader == context.before.leader)
+    // A leader that has recovered meanwhile must not be stopped.
+    if (const MemberStatus *leader = memberOf(now, now.leader);
+        answer.text == u"Failover failed" && leader != nullptr && now.leader == context.before.leader
+        && leader->patroniAnswers && !leader->state.acceptsConnections())
         return WaitState::failed(rejectedFailover(now.leader));
     const bool isUnknowable = answer.answered == Answered::Unsure && !isObservable(operation, context.before);
     // The next step follows the copy of a new replica, and the start of a member.
