@@ -209,6 +209,16 @@ void MonitorPage::closeWindowsOfOthers()
     }
 }
 
+/// Returns whether one has begun since the last call. Those that an operation mutes are included.
+bool MonitorPage::noteProblems()
+{
+    const std::vector<Alert> before = std::exchange(problems_, workspace_.monitor.alerts());
+    std::erase_if(problems_, [](const Alert &alert) { return alert.level != AlertLevel::Problem; });
+    return std::ranges::any_of(problems_, [&](const Alert &alert) {
+        return std::ranges::none_of(before, [&](const Alert &known) { return isSame(known, alert); });
+    });
+}
+
 void MonitorPage::refresh()
 {
     closeWindowsOfOthers();
@@ -242,12 +252,12 @@ void MonitorPage::refresh()
 
     const State state = picture_.state();
     const QString text = picture_.verdict();
+    // A repair ends before Monitor sees its effect, and a warning can be the intended result, as after a pause.
+    if (!picture_.waiting && noteProblems() && state == State::Problem && !stopped_) {
+        operations_->hideSuccess();
+        Q_EMIT successOutdated();
+    }
     if (!stopped_ && (state != state_ || text != stateText_)) {
-        // A repair ends before Monitor sees its effect, and a warning can be the intended result, as after a pause.
-        if (state == State::Problem && state_ != State::Problem) {
-            operations_->hideSuccess();
-            Q_EMIT successOutdated();
-        }
         state_ = state;
         stateText_ = text;
         if (state == State::Problem || state == State::Warning)

@@ -61,7 +61,7 @@ Q_SIGNALS:
     /// The worst of what is seen, in words, for the window's mode bar.
     void stateChanged(howdah::ui::State state, const QString &text);
     void alertRaised(const howdah::Alert &alert); ///< a problem that is new
-    void successOutdated();                       ///< the cluster has a problem, and had none before
+    void successOutdated();                       ///< a problem has begun
     void alertingRequested();                     ///< the Alerting step
     void tabRequested(); ///< a menu command is about to open a tab, so this page must come to the front
 
@@ -76,6 +76,7 @@ private:
     void arrange();
     void placeOperations();
     void shareHeight();
+    bool noteProblems();
     void refresh();
     void closeWindowsOfOthers();
     void chooseSelection();
@@ -107,6 +108,7 @@ private:
     QTimer tick_;
     State state_ = State::Waiting;
     QString stateText_;
+    std::vector<Alert> problems_;
     bool alertsWanted_ = true;
     bool stopped_ = false; ///< the picture is old, and is not reported as the state
     bool placed_ = false;  ///< was a first view chosen?

@@ -21,7 +21,7 @@ def recover(person, work):
     person.await_step("Restore the last working settings on", 90)
     person.picture(work / "recover.png")
     result = Board(person).carry_out("Recover", 240)
-    if ": done after " not in result:
+    if not result.startswith("Done: "):
         raise Lost(f'the recovery ended with "{result}"')
 
 

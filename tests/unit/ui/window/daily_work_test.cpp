@@ -153,6 +153,28 @@ TEST_F(DailyWork, ASuccessStaysInTheStatusBarUntilAProblemBegins)
     EXPECT_EQ(line(), "");
 }
 
+TEST_F(DailyWork, AProblemThatARepairHasMutedDoesNotEraseItsResult)
+{
+    LiveSample sample(sampleProject());
+    sample.withoutStatistics();
+    for (const Host *balancer : sample.project.withRole(Role::Haproxy)) {
+        sample.host(balancer->name).units["haproxy.service"].active = "inactive";
+        sample.host(balancer->name).listeners.clear();
+    }
+    sample.showIn(workspace());
+    QSignalSpy states(window_.findChild<ui::MonitorPage *>(), &ui::MonitorPage::stateChanged);
+    sample.host("pg1").operations.runs = {{sample.project.cluster, "recover", {}, "ada@laptop", {}}};
+    sample.showIn(workspace());
+    ASSERT_FALSE(states.empty());
+    ASSERT_NE(states.last().first().value<ui::State>(), ui::State::Problem);
+
+    Q_EMIT window_.findChild<ui::OperationsPanel *>()->succeeded("Recovered");
+    sample.host("pg1").operations.runs.clear();
+    sample.showIn(workspace());
+    EXPECT_EQ(states.last().first().value<ui::State>(), ui::State::Problem);
+    EXPECT_EQ(window_.statusBar()->findChild<QLabel *>("result")->text(), "Recovered");
+}
+
 TEST_F(DailyWork, TheProductionMarkIsSetInTheWindow)
 {
     action("Mark as production")->trigger();
