@@ -137,13 +137,13 @@ real_systemd() {
     ok "detached commands and a reboot on $host: $(grep -F '[  PASSED  ]' "$work/systemd-$host.out")"
 }
 
-# await SECONDS WHAT COMMAND...: until the command succeeds; the hosts get as much rest as the question took
+# await SECONDS WHAT COMMAND...: repeats the command until it succeeds. Each pause is as long as the last attempt, and at most 5 s.
 await() {
     local limit=$1 what=$2 start=$SECONDS asked=$SECONDS
     shift 2
     until "$@" >"$work/awaited" 2>&1; do
         [[ $((SECONDS - start)) -lt $limit ]] || { tail -n 40 "$work/awaited" && die "$what: not within $limit s"; }
-        sleep $((SECONDS - asked + 1))
+        sleep $((SECONDS - asked < 5 ? SECONDS - asked + 1 : 5))
         asked=$SECONDS
     done
     ok "$what (after $((SECONDS - start)) s)"
