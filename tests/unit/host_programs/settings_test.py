@@ -317,6 +317,39 @@ def test_a_server_that_accepts_no_login_is_repaired_without_a_restart(cluster):
     assert cluster.dynamic() == {"ttl": 30, "postgresql": {"parameters": {"work_mem": "8MB", "unknown_to_the_server": "1"}, "pg_hba": RULES}}
 
 
+def test_a_value_that_patroni_writes_again_is_removed_again(cluster):
+    cluster.configure({"session_preload_libraries": "missing"})
+    harmful = [(cluster.data / "postgresql.conf").read_text()]
+    (cluster.data / "patroni.dynamic.json").write_text(json.dumps({"postgresql": {"parameters": {}, "pg_hba": RULES}}))
+    cluster.reload()
+    await_true(lambda: not cluster.accepts_logins())
+
+    class Patroni(FakeEtcd):
+        """It is still applying the change, so its first reload uses the harmful value."""
+
+        def do_GET(self):
+            self.send_response(200)
+            self.end_headers()
+            self.wfile.write(b'{"state": "running"}')
+
+        def do_POST(self):
+            if harmful:
+                (cluster.data / "postgresql.conf").write_text(harmful.pop())
+                cluster.reload()
+                await_true(lambda: not cluster.accepts_logins())
+            self.do_GET()
+
+    with http.server.HTTPServer(("127.0.0.1", 0), Patroni) as api:
+        threading.Thread(target=api.serve_forever, args=[0.02]).start()
+        file = cluster.member.home / "patroni.yml"
+        file.write_text(file.read_text().replace('127.0.0.1:1"', f'127.0.0.1:{api.server_port}"'))
+        try:
+            cluster.way_back("apply", unset=["session_preload_libraries=missing"], wait=30)
+        finally:
+            api.shutdown()
+    assert not harmful and cluster.accepts_logins()
+
+
 @pytest.mark.parametrize("is_running", [True, False])
 def test_a_slot_is_removed_from_the_configuration_and_dropped(cluster, is_running):
     cluster.configure({}, slots={"cdc": {"type": "logical"}, "kept": {"type": "logical"}})

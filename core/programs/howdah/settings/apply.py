@@ -8,12 +8,11 @@ configuration; null removes one. With `hold`, the member is first watched for th
 import json
 from typing import List, Tuple
 
-from howdah.process import Stop
-from howdah.settings.config import CLUSTER, SYSTEM, Config, Member, Patch
+from howdah.settings.config import CLUSTER, SYSTEM, Config, Patch
 from howdah.settings.config import describe, differences, from_patroni, patched, read_config
 from howdah.settings.live import login_error
 from howdah.settings.request import PLACES, patch_in, read_request
-from howdah.settings.store import Dynamic, apply_to_dynamic, apply_to_member, edit_dynamic, wait_until
+from howdah.settings.store import Dynamic, apply_to_dynamic, apply_to_member, await_logins, edit_dynamic, wait_until
 
 ORDERS = [PLACES]
 
@@ -25,11 +24,6 @@ def report_way_back(config: Config, restored: Patch, by_hand: Patch, message: st
         for kind, patch in (("restored", restored), ("by_hand", by_hand))
     }
     print("howdah-way-back " + json.dumps({**report, "message": message}))
-
-
-def await_logins(member: Member, seconds: int) -> None:
-    if seconds and not wait_until(lambda: not login_error(member), seconds):
-        raise Stop("member-down", login_error(member))
 
 
 def main() -> None:
@@ -61,4 +55,4 @@ def main() -> None:
     report_way_back(*reports[0], by_hand={})
     patch.update({(SYSTEM, name): None for name in request.get("reset", []) if (SYSTEM, name) in own})
     apply_to_member(member, patch, dynamic, request.get("may_stop", False))
-    await_logins(member, request.get("wait", 0))
+    await_logins(member, patch, dynamic, request.get("may_stop", False), request.get("wait", 0))

@@ -70,11 +70,16 @@ def apply_to_dynamic(dynamic: Dynamic, patch: Patch) -> None:
         dynamic.setdefault("postgresql", {})["pg_hba"] = rules.split("\n")
 
 
-def rewrite(path: str, values: Dict[str, Optional[str]], adds: bool) -> bool:
-    """False if the file has these values already. Without `adds`, only its own parameters are changed."""
-    text = read_text(path)
+def missing_values(text: str, values: Dict[str, Optional[str]], adds: bool) -> Dict[str, Optional[str]]:
+    """Without `adds`, only the parameters that the text has are considered."""
     present = dict(filter(None, map(parse_line, text.splitlines())))
-    values = {name: value for name, value in values.items() if present.get(name) != value and (adds or name in present)}
+    return {name: value for name, value in values.items() if present.get(name) != value and (adds or name in present)}
+
+
+def rewrite(path: str, values: Dict[str, Optional[str]], adds: bool) -> bool:
+    """False if the file has these values already."""
+    text = read_text(path)
+    values = missing_values(text, values, adds)
     if values:
         write_text(path, with_lines(text, values))
     return bool(values)
@@ -118,3 +123,17 @@ def apply_to_member(member: Member, patch: Patch, dynamic: Optional[Dynamic], ma
     wait_until(lambda: cached_section(member) == section, int(dynamic.get("loop_wait", 10)) + 5)
     if unlock(member, patch, may_stop) or was_locked_out:
         patroni.send("POST", "/reload")  # it does not repeat a reload that has failed
+
+
+def await_logins(member: Member, patch: Patch, dynamic: Optional[Dynamic], may_stop: bool, seconds: int) -> None:
+    """Follows apply_to_member(), and repeats it if Patroni has written the former values again."""
+
+    def accepts_logins() -> bool:
+        if not login_error(member):
+            return True
+        if missing_values(read_text(member.data + "/postgresql.conf"), part_of(patch, CLUSTER), False):
+            apply_to_member(member, patch, dynamic, may_stop)
+        return False
+
+    if seconds and not wait_until(accepts_logins, seconds):
+        raise Stop("member-down", login_error(member))

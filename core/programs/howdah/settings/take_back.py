@@ -9,14 +9,14 @@ the member has just been restarted: a server that works is then left alone, and 
 from contextlib import suppress
 from typing import Any, Dict, List, Tuple
 
-from howdah.settings.apply import await_logins, report_way_back
+from howdah.settings.apply import report_way_back
 from howdah.settings.blame import Finding, findings_of
 from howdah.settings.config import CLUSTER, Config, Key, Member, Patch, differences, patched, read_config
 from howdah.settings.live import login_error
 from howdah.settings.request import PLACES, read_request
 from howdah.settings.scratch import CannotRun, scratch_of
 from howdah.settings.started import RESTORABLE, last_started
-from howdah.settings.store import apply_to_dynamic, apply_to_member, edit_dynamic
+from howdah.settings.store import apply_to_dynamic, apply_to_member, await_logins, edit_dynamic
 
 ORDERS = [PLACES]
 START_SECONDS = 120
@@ -59,7 +59,7 @@ def take_back(member: Member, request: Dict[str, Any]) -> None:
     current: Patch = {(CLUSTER, name): config.get((CLUSTER, name)) for name in request.get("names", [])}
     apply_to_member(member, {**current, **patch}, dynamic, True)
     if after_restart and patch and len(patch) == len(keys):
-        await_logins(member, START_SECONDS)
+        await_logins(member, patch, dynamic, True, START_SECONDS)
 
 
 def main() -> None:
