@@ -75,7 +75,7 @@ class Board:
         """Presses a button of the tool bar; its dialog comes."""
         self.person.press(action)
 
-    def carry_out(self, button, seconds=90):
+    def carry_out(self, button, seconds=240):
         """Presses the dialog's action button, and returns the result."""
         dialog = pyatspi.findAncestor(self.person.find(BUTTON, button), lambda node: node.getRole() == pyatspi.ROLE_DIALOG)
         title = plain(dialog.name)

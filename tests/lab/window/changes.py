@@ -20,7 +20,7 @@ def recover(person, work):
     person.menu("Cluster", "Recover…")
     person.await_step("Restore the last working settings on", 90)
     person.picture(work / "recover.png")
-    result = Board(person).carry_out("Recover", 240)
+    result = Board(person).carry_out("Recover")
     if not result.startswith("Done: "):
         raise Lost(f'the recovery ended with "{result}"')
 

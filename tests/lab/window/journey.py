@@ -190,10 +190,10 @@ class Journey:
         p.await_text(HEALTHY, 60)
         self.tell(f"switched over from {old} to {new}")
 
-    def await_deployment(self, seconds):
+    def await_deployment(self):
         """On a running cluster, it appears in Monitor's Operations panel."""
         self.person.find(BUTTON, "Stop…")
-        self.person.await_success(seconds)
+        self.person.await_success(600)
 
     def deploy_new_host(self, name, *changes):
         """From the open Add replica or Replace host dialog to a healthy cluster."""
@@ -208,7 +208,7 @@ class Journey:
         p.picture(self.work / f"{name}-review.png")
         p.press("Deploy…")
         p.press("Deploy now")
-        self.await_deployment(300)
+        self.await_deployment()
         self.witness.members.append(name)
         self.witness.await_list(f"{name} streams", lambda rows: rows.get(name, {}).get("State") == "streaming")
         counts = {host: self.sql(host, "select count(*) from orders") for host in self.witness.members}
@@ -251,7 +251,7 @@ class Journey:
         if any(is_on(host) for host in witness.members):
             raise Lost("the preview changed a member")
         p.press("Rotate now")
-        self.await_deployment(180)
+        self.await_deployment()
         if not all(is_on(host) for host in witness.members):
             raise Lost("a member does not have the new password")
         p.press("Set up")

@@ -19,7 +19,7 @@ def recover(person, board, work):
     person.menu("Cluster", "Recover…")
     person.await_step("Start Patroni on", 40)
     person.picture(work / "recovery.png")
-    said = board.carry_out("Recover", 240)
+    said = board.carry_out("Recover")
     if ": done after " not in said:
         raise Lost(f"the recovery ended with \"{said}\"")
     members = ("pg1", "pg2", "pg3")

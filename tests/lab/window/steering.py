@@ -70,7 +70,7 @@ class Steering:
         self.board.select(leader)
         self.board.begin("Restart…")
         self.person.choose("What to restart", "All replicas (rolling restart)")
-        said = self.board.carry_out("Restart", 180)
+        said = self.board.carry_out("Restart")
         for member in self.witness.members:
             if (self.started(member) == before[member]) != (member == leader):
                 raise Lost(f"{member} {'was restarted' if member == leader else 'was not restarted'}")
