@@ -2126,8 +2126,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>dieser Host ist der Leader, und das automatische Failover ist pausiert; wenn er ausgefallen ist, können Clients nicht schreiben, bis Sie es fortsetzen oder ein manuelles Failover durchführen</translation>
     </message>
     <message>
-        <source>the replica did not follow the last leader change; if the old leader crashed, it may be waiting for the rest of an incomplete WAL record</source>
-        <translation>das Replikat ist dem letzten Leader-Wechsel nicht gefolgt; wenn der alte Leader abgestürzt ist, wartet es möglicherweise auf den Rest eines unvollständigen WAL-Eintrags</translation>
+        <source>the replica did not follow the last leader change; its pg_rewind may have failed, or it may be waiting for the rest of an incomplete WAL record</source>
+        <translation>das Replikat ist dem letzten Leader-Wechsel nicht gefolgt; möglicherweise ist sein pg_rewind fehlgeschlagen, oder es wartet auf den Rest eines unvollständigen WAL-Eintrags</translation>
     </message>
     <message>
         <source>PostgreSQL cannot start on %1: %2 is not mounted.</source>
@@ -3282,8 +3282,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Prüfen Sie das Netzwerk und das PostgreSQL-Log auf %1.</translation>
     </message>
     <message>
-        <source>Check the PostgreSQL log on %1, and reinitialize the replica only if the log reports unavailable WAL or an incorrect prev-link.</source>
-        <translation>Prüfen Sie das PostgreSQL-Log auf %1, und initialisieren Sie das Replikat nur neu, wenn es fehlendes WAL oder einen falschen prev-link meldet.</translation>
+        <source>Check the PostgreSQL log on %1, and reinitialize the replica only if the log reports unavailable WAL, a failed rewind or an incorrect prev-link.</source>
+        <translation>Prüfen Sie das PostgreSQL-Log auf %1, und initialisieren Sie das Replikat nur neu, wenn es fehlendes WAL, ein fehlgeschlagenes Rewind oder einen falschen prev-link meldet.</translation>
     </message>
     <message>
         <source>Check its disks, network and long-running queries; a replica that lags by more than %1 is not a failover candidate.</source>

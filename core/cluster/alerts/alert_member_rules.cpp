@@ -70,7 +70,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
         alert.cause = AlertText::tr("the replica is not streaming: it is restoring WAL from the archive, cannot reach "
                                     "the leader, or has diverged");
         alert.next = AlertText::tr("Check the PostgreSQL log on %1, and reinitialize the replica only if the log "
-                                   "reports unavailable WAL or an incorrect prev-link.")
+                                   "reports unavailable WAL, a failed rewind or an incorrect prev-link.")
                          .arg(member.name);
     } else if (member.lag.value_or(behind) > limit) {
         alert.next = AlertText::tr("Check its disks, network and long-running queries; a replica that lags by more "
@@ -175,6 +175,18 @@ Alert stateAlert(const AlertInput &input, const MemberStatus &member)
     return alert;
 }
 
+int leaderTimeline(const ClusterStatus &status)
+{
+    const auto leader = std::ranges::find(status.members, status.leader, &MemberStatus::name);
+    return leader == status.members.end() ? 0 : leader->timeline;
+}
+
+bool isOnAnotherTimeline(const ClusterStatus &status, const MemberStatus &member)
+{
+    const int current = leaderTimeline(status);
+    return current != 0 && member.timeline != 0 && member.timeline != current && !member.takesWrites;
+}
+
 void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
     const HostFacts &facts = hostIn(sight.input.facts, member.name);
@@ -205,7 +217,8 @@ void addMember(const AlertSight &sight, const MemberStatus &member, std::vector<
         found.push_back(stateAlert(sight.input, member));
     const std::size_t before = found.size();
     addLag(sight, member, found);
-    if (member.state.isInArchiveRecovery() && found.size() == before) {
+    if (member.state.isInArchiveRecovery() && found.size() == before
+        && !isOnAnotherTimeline(sight.input.status, member)) {
         found.push_back(alertOn(member.name, AlertKind::Lag, AlertLevel::Warning,
                                 AlertText::tr("%1 is not streaming (state: in archive recovery).").arg(member.name), {},
                                 AlertText::tr("Check the network and the PostgreSQL log on %1.").arg(member.name)));
@@ -266,23 +279,22 @@ void addLeftSlots(const AlertSight &sight, std::vector<Alert> &found)
 void addTimelines(const AlertSight &sight, std::vector<Alert> &found)
 {
     const ClusterStatus &status = sight.input.status;
-    const auto leader = std::find_if(status.members.begin(), status.members.end(),
-                                     [&](const MemberStatus &member) { return member.name == status.leader; });
-    if (leader == status.members.end() || leader->timeline == 0)
-        return;
     for (const MemberStatus &member : status.members) {
-        if (member.timeline != 0 && member.timeline != leader->timeline && !member.takesWrites)
-            found.push_back(
-                alertOn(member.name, AlertKind::Timeline, AlertLevel::Warning,
-                        AlertText::tr("%1 is on timeline %2, but the leader is on timeline %3.")
-                            .arg(member.name)
-                            .arg(member.timeline)
-                            .arg(leader->timeline),
-                        AlertText::tr("the replica did not follow the last leader change; if the old leader crashed, "
-                                      "it may be waiting for the rest of an incomplete WAL record"),
-                        AlertText::tr("Reinitialize %2 only if it stays on the old timeline after you have run SELECT "
-                                      "txid_current(), pg_switch_wal() on %1 several times.")
-                            .arg(leader->name, member.name)));
+        if (!isOnAnotherTimeline(status, member))
+            continue;
+        found.push_back(alertOn(
+            member.name, AlertKind::Timeline, AlertLevel::Warning,
+            AlertText::tr("%1 is on timeline %2, but the leader is on timeline %3.")
+                .arg(member.name)
+                .arg(member.timeline)
+                .arg(leaderTimeline(status)),
+            AlertText::tr("the replica did not follow the last leader change; its pg_rewind may have failed, or "
+                          "it may be waiting for the rest of an incomplete WAL record"),
+            AlertText::tr("Reinitialize %2 only if it stays on the old timeline after you have run SELECT "
+                          "txid_current(), pg_switch_wal() on %1 several times.")
+                .arg(status.leader, member.name)));
+        found.back().patience = patienceWith(sight.input, member.name, settlingSeconds,
+                                             AlertText::tr("Wait until %1 for the replica to reconnect."));
     }
 }
 

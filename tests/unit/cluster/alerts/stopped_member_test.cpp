@@ -123,6 +123,12 @@ TEST_F(StoppedMember, AReplicaThatReadsTheArchiveHasAnAlertEvenWithoutLag)
     });
     EXPECT_FALSE(cluster_.status().isHealthy());
     EXPECT_EQ(cluster_.alert(AlertKind::Lag).value_or(Alert()).host, "pg2");
+
+    // After a failed pg_rewind, the network is not the cause.
+    std::erase_if(cluster_.facts["pg1"].live->replication, [](const auto &row) { return row.name == "pg2"; });
+    cluster_.facts["pg2"].patroni->insert("timeline", 1);
+    EXPECT_FALSE(cluster_.alert(AlertKind::Lag));
+    EXPECT_EQ(cluster_.alert(AlertKind::Timeline).value_or(Alert()).host, "pg2");
 }
 
 TEST_F(StoppedMember, ALoadBalancerThatReloadsIsNotDown)
