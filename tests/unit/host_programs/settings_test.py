@@ -317,6 +317,20 @@ def test_a_server_that_accepts_no_login_is_repaired_without_a_restart(cluster):
     assert cluster.dynamic() == {"ttl": 30, "postgresql": {"parameters": {"work_mem": "8MB", "unknown_to_the_server": "1"}, "pg_hba": RULES}}
 
 
+def test_settings_with_which_patroni_cannot_read_pg_settings_are_refused_and_repaired(cluster):
+    def reads_settings():
+        return cluster.succeeds("psql", "-h", cluster.member.home, "-U", "postgres", "-c", "SELECT count(*) FROM pg_settings")
+
+    settings = {"work_mem": "64kB", "temp_file_limit": "0"}
+    assert cluster.trial(set=settings) == [("refused", "temp_file_limit")]
+    assert cluster.trial(set={"temp_file_limit": "0"}) == cluster.trial(set={"work_mem": "64kB"}) == []
+    cluster.configure(settings)
+    cluster.reload()
+    await_true(lambda: not reads_settings())
+    cluster.way_back("apply", unset=["temp_file_limit=0"], wait=30)
+    assert reads_settings()
+
+
 def test_a_value_that_patroni_writes_again_is_removed_again(cluster):
     cluster.configure({"session_preload_libraries": "missing"})
     harmful = [(cluster.data / "postgresql.conf").read_text()]

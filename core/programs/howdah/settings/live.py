@@ -4,7 +4,7 @@ from typing import List, Optional
 
 from howdah.server.settings import major_version, session_options
 from howdah.settings.config import Member
-from howdah.settings.scratch import CannotRun, call
+from howdah.settings.scratch import PATRONI_QUERY, PATRONI_SESSION, CannotRun, call
 
 
 def psql_argv(member: Member) -> List[str]:
@@ -23,9 +23,9 @@ def query(member: Member, statements: str) -> Optional[str]:
 
 
 def login_error(member: Member) -> str:
-    """With the default settings, as Patroni and the applications have them. Empty if a query works."""
+    """With the default settings, as Patroni and the applications have them. Empty if Patroni's query works."""
     try:
-        result = call(psql_argv(member), "SELECT 1", PGCONNECT_TIMEOUT="5")
+        result = call(psql_argv(member), PATRONI_QUERY, PGCONNECT_TIMEOUT="5", **PATRONI_SESSION)
     except CannotRun as error:
         return str(error)
     return "" if result.returncode == 0 else result.stderr.strip().partition("\n")[0] or "psql failed"

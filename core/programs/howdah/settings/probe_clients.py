@@ -19,7 +19,7 @@ from howdah.process import Stop
 from howdah.settings.config import Member, patroni_document, read_text, write_text
 from howdah.settings.live import psql_argv
 from howdah.settings.request import PLACES, read_request
-from howdah.settings.scratch import CannotRun, call
+from howdah.settings.scratch import PATRONI_QUERY, PATRONI_SESSION, CannotRun, call
 from howdah.settings.store import wait_until
 
 ORDERS = [PLACES]
@@ -70,6 +70,7 @@ def answer_of(probe: Probe) -> Answer:
 def probes_of(member: Member, request: Dict[str, Any], password_file: str) -> Dict[str, Probe]:
     psql = [member.bin + "/psql", "-XAtqw"]
     probes = {"postgres on the leader": Probe(psql_argv(member), LOAD_TIME, {}, "")}
+    probes["Patroni on the leader"] = Probe(psql_argv(member), PATRONI_QUERY, PATRONI_SESSION, "")
     probes["a commit"] = Probe(["timeout", str(COMMIT_SECONDS)] + psql_argv(member), COMMIT, {}, "")
     probes["replication"] = Probe(psql_argv(member), STREAMS, {}, "")
     accounts = patroni_document(member)["postgresql"]["authentication"]

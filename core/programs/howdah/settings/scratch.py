@@ -53,6 +53,9 @@ SUMMARY = re.compile(r"contains errors|could not load (pg_hba|\S+\.conf)|no sock
 TRANSACTION = (
     "\\! sleep 0.03\nBEGIN;\nINSERT INTO public.trial SELECT 1 FROM pg_sleep(0.03);\n\\! sleep 0.03\nCOMMIT;\n"
 )
+# Without pg_settings, Patroni applies no change, and restarts a replica in every cycle. It has its own statement_timeout.
+PATRONI_QUERY = "SELECT pg_catalog.count(*) FROM pg_catalog.pg_settings"
+PATRONI_SESSION = {"PGOPTIONS": "-c statement_timeout=0"}
 NOT_APPLIED = """SELECT min(name) FROM pg_file_settings JOIN pg_settings USING (name)
     WHERE error IS NOT NULL AND context = 'user' AND source = 'override'"""
 
@@ -264,7 +267,7 @@ class Scratch:
             )
         try:
             if self.becomes_ready(server):
-                return self.judge_client() or self.judge_reload()
+                return self.judge_client() or self.judge_patroni() or self.judge_reload()
         finally:
             self.stop(server)
         files = [log] + glob.glob(glob.escape(self.data) + "/log/*")
@@ -288,9 +291,13 @@ class Scratch:
             server.send_signal(signal.SIGQUIT)
         server.wait()
 
-    def psql(self, role: str, script: str) -> "subprocess.CompletedProcess[str]":
+    def psql(self, role: str, script: str, **variables: str) -> "subprocess.CompletedProcess[str]":
         argv = [self.program("psql"), "-XAtqw", "-v", "ON_ERROR_STOP=1", "-h", self.directory, "-p", "5432"]
-        return call(argv + ["-U", role, "postgres"], script, PGCONNECT_TIMEOUT="10")
+        return call(argv + ["-U", role, "postgres"], script, PGCONNECT_TIMEOUT="10", **variables)
+
+    def judge_patroni(self) -> Optional[Failure]:
+        error = re.search(r"ERROR: +(.*)", self.psql("postgres", PATRONI_QUERY, **PATRONI_SESSION).stderr)
+        return Failure("Patroni cannot read pg_settings: " + error.group(1)) if error else None
 
     def judge_reload(self) -> Optional[Failure]:
         """A start ignores some values that a running server rejects, such as those of a single transaction."""
