@@ -80,9 +80,9 @@ void MonitorTabs::setCurrent(Tab tab)
     bar_->setCurrentIndex(tab);
 }
 
-void MonitorTabs::showLogs(const QString &host, const QDateTime &until)
+void MonitorTabs::showLogs(const QString &host, const QDateTime &until, const QDateTime &from)
 {
-    static_cast<LogsTab *>(pageOf(Logs))->showHost(host, until);
+    static_cast<LogsTab *>(pageOf(Logs))->showHost(host, until, from);
     setCurrent(Logs);
 }
 
@@ -107,7 +107,8 @@ MonitorTab *MonitorTabs::pageOf(Tab tab)
         return page;
     if (tab == Events) {
         auto *events = new EventsTab(workspace_.monitor, this);
-        connect(events, &EventsTab::logsRequested, this, [this](const QDateTime &until) { showLogs({}, until); });
+        connect(events, &EventsTab::logsRequested, this,
+                [this](const QDateTime &from, const QDateTime &until) { showLogs({}, until, from); });
         page = events;
     } else if (tab == Charts) {
         page = new ChartsTab(workspace_.monitor, *history_, this);

@@ -25,7 +25,7 @@ public:
 
     [[nodiscard]] Tab current() const;
     void setCurrent(Tab tab);
-    void showLogs(const QString &host, const QDateTime &until = {}); ///< "" = all hosts
+    void showLogs(const QString &host, const QDateTime &until = {}, const QDateTime &from = {}); ///< "" = all hosts
     /// Activity shows this host if it is a database host, and otherwise follows the leader.
     void setSelectedHost(const QString &host);
     void setReadOnly(bool readOnly);

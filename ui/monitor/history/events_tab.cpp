@@ -122,7 +122,7 @@ QLayout *EventsTab::makeButtons()
     connect(copy_, &QPushButton::clicked, this, &EventsTab::copyReport);
     connect(logs_, &QPushButton::clicked, this, [this] {
         if (const EventEntry *entry = current())
-            Q_EMIT logsRequested(std::max(entry->event.from, entry->event.to).addSecs(10));
+            Q_EMIT logsRequested(entry->event.from, std::max(entry->event.from, entry->event.to).addSecs(10));
     });
     auto *row = new QHBoxLayout;
     row->addWidget(logs_);

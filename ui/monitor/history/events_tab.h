@@ -22,7 +22,7 @@ public:
     explicit EventsTab(ClusterMonitor &monitor, QWidget *parent = nullptr);
 
 Q_SIGNALS:
-    void logsRequested(const QDateTime &until);
+    void logsRequested(const QDateTime &from, const QDateTime &until);
 
 protected:
     void startPolling() override;

@@ -133,13 +133,14 @@ QLayout *LogsTab::makeSearch()
     return row;
 }
 
-void LogsTab::showHost(const QString &host, const QDateTime &until)
+void LogsTab::showHost(const QString &host, const QDateTime &until, const QDateTime &from)
 {
     const QSignalBlocker quietHost(host_);
     const QSignalBlocker quietUnit(unit_);
     host_->setCurrentIndex(std::max(0, host_->findData(host)));
     unit_->setCurrentIndex(0);
     until_ = until.toLocalTime();
+    scrollTarget_ = from;
     moment_->setText(until_.toString(u"yyyy-MM-dd HH:mm:ss"));
     isComplete_ = false;
     if (isActive())
@@ -199,11 +200,25 @@ void LogsTab::read()
         [this](bool isThrough) {
             drain_.stop();
             isComplete_ = isThrough && !again_ && until_.isValid();
-            if (again_)
+            if (again_) {
                 read();
-            else if (isThrough)
+            } else if (isThrough) {
                 showNews(watch_->take());
+                scrollToTarget();
+            }
         });
+}
+
+void LogsTab::scrollToTarget()
+{
+    const QDateTime target = std::exchange(scrollTarget_, {});
+    const LogBuffer &lines = log_->buffer();
+    for (qint64 line = lines.firstLine(); target.isValid() && line < lines.endLine(); ++line) {
+        if (lines.at(line).time >= target.toMSecsSinceEpoch()) {
+            log_->showLine(line);
+            return;
+        }
+    }
 }
 
 void LogsTab::showNews(LogWatch::News news)

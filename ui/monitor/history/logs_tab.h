@@ -27,8 +27,8 @@ public:
     /// `host`: whose lines are shown at first; "" = all hosts'.
     LogsTab(Workspace &workspace, const QString &host, QWidget *parent = nullptr);
 
-    /// Shows all services of this host; "" = of all hosts. Without `until`, it follows them.
-    void showHost(const QString &host, const QDateTime &until = {});
+    /// Shows all services of this host; "" = of all hosts. Without `until`, it follows them. It scrolls to `from`.
+    void showHost(const QString &host, const QDateTime &until = {}, const QDateTime &from = {});
     void read(); ///< anew, as the fields say
     void showNews(LogWatch::News news);
 
@@ -41,6 +41,7 @@ private:
     [[nodiscard]] QLayout *makeChoices(const QString &host);
     [[nodiscard]] QLayout *makeSearch();
     void readTypedMoment();
+    void scrollToTarget();
     void showLines(std::size_t first);
 
     Workspace &workspace_;
@@ -52,7 +53,8 @@ private:
     QLabel *status_;
     TroubleLine *trouble_;
     LogView *log_;
-    QDateTime until_; ///< invalid = now, and what comes
+    QDateTime until_;        ///< invalid = now, and what comes
+    QDateTime scrollTarget_; ///< for the end of the next read
     MergedLog merged_;
     RepeatFolder folder_;
     bool folds_ = true;

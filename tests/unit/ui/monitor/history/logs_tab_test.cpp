@@ -56,6 +56,20 @@ TEST_F(Logs, OfAllHostsAreOneAndAnotherChoiceBeginsAnew)
     EXPECT_TRUE(shows("bd"));
 }
 
+TEST_F(Logs, AnIncidentIsShownFromItsStart)
+{
+    QByteArray journal;
+    for (int second = 300; second > 0; --second)
+        journal += logged(second, second == 100 ? QStringLiteral("failure") : QString(second % 26 + 1, u'x'));
+    pg1_->expect({.contains = "--reverse", .out = journal, .repeats = true});
+    open("pg1");
+    tab_->resize(800, 400);
+    tab_->show();
+    tab_->showHost("pg1", QDateTime::fromSecsSinceEpoch(301), QDateTime::fromSecsSinceEpoch(100));
+    tab_->read();
+    EXPECT_TRUE(waitUntil([&] { return tab_->findChild<ui::LogView *>()->visibleText().contains("failure"); }));
+}
+
 TEST_F(Logs, AnErrorKeepsItsDetailAndStatement)
 {
     pg1_->expect({.contains = "--reverse",
