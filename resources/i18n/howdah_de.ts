@@ -8563,8 +8563,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>etwa %1</translation>
     </message>
     <message>
-        <source>%1 became the leader after %2.</source>
-        <translation>%1 wurde nach %2 Leader.</translation>
+        <source>%1 became the leader after an outage of %2.</source>
+        <translation>%1 wurde nach einem Ausfall von %2 Leader.</translation>
     </message>
     <message>
         <source>Writes resumed after %1.</source>
@@ -11173,8 +11173,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die WAL-Datei %1 fehlt im Archiv.</translation>
     </message>
     <message>
-        <source>It starts from that member’s files and downloads only what differs. Without those files: %1</source>
-        <translation>Sie geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede. Ohne diese Dateien: %1</translation>
+        <source>It starts from that member’s files and downloads only what differs, which is usually faster than a full restore. %1</source>
+        <translation>Sie geht von den Dateien dieses Mitglieds aus und lädt nur die Unterschiede, was meist schneller ist als eine vollständige Wiederherstellung. %1</translation>
     </message>
     <message>
         <source>Backup %1 has pages with checksum errors. They are restored as they are, and the result names them.</source>

@@ -28,9 +28,12 @@ QStringList historyLines(const QJsonArray &history, const QString &cluster, cons
 {
     QStringList lines;
     for (const TimelineEnd &end : timelineEnds(history)) {
+        // PostgreSQL's reason names the last step of the replay, not the target that the user chose.
+        const QString reason =
+            end.isPromotion() || end.when.isValid() ? end.reason : QStringLiteral("the recovery target of a restore");
         lines << QStringLiteral("timeline %1 ended at LSN %2: %3  %4  %5")
                      .arg(end.timeline)
-                     .arg(lsnText(static_cast<quint64>(end.position)), end.reason, end.when.toString(Qt::ISODate),
+                     .arg(lsnText(static_cast<quint64>(end.position)), reason, end.when.toString(Qt::ISODate),
                           end.newLeader.isEmpty() ? QString() : QStringLiteral("new leader: %1").arg(end.newLeader))
                      .trimmed();
         if (const std::optional<FailoverLoss> loss = lossAt(end, cluster, facts);

@@ -73,7 +73,7 @@ QString outcomeSentence(const Incident &incident)
     const QString span = spanText(std::max<qint64>(1, (incident.from.msecsTo(incident.to) + 500) / 1000));
     const QString duration = incident.isEstimate ? IncidentWords::tr("about %1").arg(span) : span;
     if (isPromotion)
-        return IncidentWords::tr("%1 became the leader after %2.").arg(incident.newLeader, duration);
+        return IncidentWords::tr("%1 became the leader after an outage of %2.").arg(incident.newLeader, duration);
     return (incident.kind == Incident::Kind::Outage ? IncidentWords::tr("Writes resumed after %1.")
                                                     : IncidentWords::tr("Back after %1."))
         .arg(duration);

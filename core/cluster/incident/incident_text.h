@@ -4,7 +4,7 @@
 
 namespace howdah {
 
-/// "pg3 lost power or crashed. pg2 became the leader after about 32 s. Nothing was lost."
+/// "pg3 lost power or crashed. pg2 became the leader after an outage of about 32 s. Nothing was lost."
 [[nodiscard]] QString incidentText(const Incident &incident);
 /// Its last sentence; "" = the incident cannot have lost anything.
 [[nodiscard]] QString lossSentence(const Incident &incident);

@@ -182,12 +182,11 @@ void Restoring::addEffects(OperationForecast &forecast) const
     const QString &on = order_.on;
     const std::optional<RestoreEstimate> estimate =
         order_.earlier.isSet() ? std::nullopt : restoreEstimate(status_, std::max(order_.repository, 1));
-    const QString amount =
-        cost_.method == RestoreMethod::FullCopy
-            ? restoreEstimateText(estimate)
-            : Words::tr("It starts from that member’s files and downloads only what differs. Without "
-                        "those files: %1")
-                  .arg(restoreEstimateText(estimate));
+    const QString amount = cost_.method == RestoreMethod::FullCopy
+                               ? restoreEstimateText(estimate)
+                               : Words::tr("It starts from that member’s files and downloads only what differs, which "
+                                           "is usually faster than a full restore. %1")
+                                     .arg(restoreEstimateText(estimate));
     QStringList &lines = forecast.effects;
     lines << Words::tr("The cluster stays available while %1 restores the backup and replays WAL. %2").arg(on, amount);
     if (order_.onlyCopy) {

@@ -67,7 +67,7 @@ TEST_F(Incidents, APowerCutOfTheLeaderIsOneEntry)
     log("pg3", "9000 power-lost 7195\n9005 recovering");
     report(R"("lost": 0)");
     EXPECT_EQ(incidentText(incidents().at(0)),
-              "pg3 lost power or crashed. pg2 became the leader after about 32 s. Nothing was lost.");
+              "pg3 lost power or crashed. pg2 became the leader after an outage of about 32 s. Nothing was lost.");
     EXPECT_EQ(only()["duration_ms"], 32'000);
 }
 
