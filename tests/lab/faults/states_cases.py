@@ -91,7 +91,7 @@ CASES = [
     State("etcd does not start with its host", state.on_host("replica", "systemctl disable -q etcd", "systemctl enable -q etcd"), (status(HEALTHY, "{replica}.{{1,80}}is not enabled at boot"), plan("etcd"))),
     State("the timer of the backups is off", state.members("systemctl disable -q --now pgbackrest_demo_full.timer", "systemctl enable -q --now pgbackrest_demo_full.timer"), (status(HEALTHY, "[Bb]ackups?.{{1,80}}timer"), plan("timer"))),
     State("HAProxy's file edited by hand", state.on_host("lb1", "cp -a /etc/haproxy/haproxy.cfg /run/; echo 'userlist mine' >>/etc/haproxy/haproxy.cfg", "cat /run/haproxy.cfg >/etc/haproxy/haproxy.cfg"), (plan("haproxy.cfg"),)),
-    State("HAProxy is off", state.on_host("lb1", "systemctl stop haproxy", "systemctl start haproxy"), (status(UNHEALTHY, "lb1: no process is listening on port 5000", "log on lb1, then start HAProxy"),)),
+    State("HAProxy is off", state.on_host("lb1", "systemctl stop haproxy", "systemctl start haproxy"), (status(UNHEALTHY, "lb1: HAProxy is not listening on port 5000", "log on lb1, then start HAProxy"),)),
     State("automatic failover is paused", state.edited_config("-s pause=true", "-s pause=false"), (status(HEALTHY, "Automatic failover is paused; if {leader} fails, no replica will be promoted"),)),
     State("paused, and the leader without power", state.every(state.edited_config("-s pause=true", "-s pause=false"), state.power_cut("leader")),
           (status(UNHEALTHY, "The cluster has no leader", "failover is paused", "Resume"), Told("recover", REFUSED, ("paused",)))),
