@@ -59,9 +59,11 @@ def memory_error(member: Member, needed: int, huge_pages: str, page_size: int) -
 
 
 def file_error(member: Member) -> Optional[str]:
-    """Patroni rewrites the configuration files at each start. PostgreSQL itself judges the mode of the directory."""
+    """Patroni rewrites the configuration files at each start."""
     if os.stat(member.data).st_uid != os.getuid():
         return 'data directory "%s" is not owned by postgres' % member.data
+    if os.stat(member.data).st_mode & 0o027:  # `postgres -C` checks this only from PostgreSQL 15 on
+        return 'data directory "%s" has invalid permissions: its mode must be 0700 or 0750' % member.data
     written: List[str] = ["", "postgresql.conf", "pg_hba.conf", "global/pg_control", "postmaster.opts"]
     written += ["base/", "global/", "pg_wal/", "pg_xact/", "pg_subtrans/", "pg_multixact/", "pg_notify/", "pg_logical/"]
     needs = [(os.path.join(member.data, name), os.R_OK | os.W_OK) for name in written]

@@ -176,7 +176,7 @@ class Scratch:
         for name in ("PG_VERSION", "global/pg_control"):
             shutil.copy(os.path.join(self.member.data, name), os.path.join(self.data, name))
         self.write_files(config)
-        os.chmod(self.data, os.stat(self.member.data).st_mode & 0o777)
+        os.chmod(self.data, 0o700)
         size = self.show("shared_memory_size" if self.version >= 15 else "shared_buffers")
         if size.returncode != 0:
             return Failure(decisive_message(size.stderr))
