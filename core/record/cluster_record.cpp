@@ -22,7 +22,7 @@ bool isEarlierStateOf(const ClusterRecord &own, const ClusterRecord &newest)
 {
     if (own.latest().number == newest.latest().number)
         return own.latest().id == newest.latest().id && own.secrets == newest.secrets
-               && settingsOf(own.project) == settingsOf(newest.project);
+               && (own.project == newest.project || settingsOf(own.project) == settingsOf(newest.project));
     if (own.latest().number < newest.revisions.front().number)
         return own.salt == newest.salt;
     return std::ranges::find(newest.revisions, own.latest().id, &Revision::id) != newest.revisions.end();
@@ -86,17 +86,22 @@ FoundRecord recordIn(const ClusterFacts &facts, const QString &cluster)
 {
     FoundRecord found;
     QMap<QString, ClusterRecord> records;
+    QMap<QByteArray, QString> firstHostWith; // the hosts usually have the same text, which is slow to parse
     for (auto host = facts.cbegin(); host != facts.cend(); ++host) {
         const FileFact &file = host->file(recordFile(cluster));
         if (file.kind == FileKind::Absent)
             continue;
-        const Result<ClusterRecord> own = parseRecord(file.content.value_or(Secret()).reveal(), cluster);
-        if (own)
+        const QByteArray text = file.content.value_or(Secret()).reveal();
+        const Result<ClusterRecord> own =
+            firstHostWith.contains(text) ? records.value(firstHostWith.value(text)) : parseRecord(text, cluster);
+        if (own) {
             records.insert(host.key(), *own);
-        else
+            firstHostWith.insert(text, host.key());
+        } else {
             found.problem = unusableRecord(
                 RecordText::tr("could not read the deployment record on %1: %2").arg(host.key(), own.error().what),
                 cluster, {});
+        }
     }
     if (records.isEmpty())
         return found;
