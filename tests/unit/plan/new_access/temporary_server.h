@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include <QDir>
+#include <QNetworkProxy>
 #include <QTcpServer>
 #include <QTcpSocket>
 #include <QTemporaryDir>
@@ -47,6 +48,7 @@ public:
     [[nodiscard]] bool accepts(const QString &login, const QString &database, const QString &source) const
     {
         QTcpSocket socket;
+        socket.setProxy(QNetworkProxy::NoProxy); // the lookup takes longer than the session
         EXPECT_TRUE(socket.bind(QHostAddress(source)));
         socket.connectToHost(QHostAddress::LocalHost, port_);
         EXPECT_TRUE(socket.waitForConnected());
