@@ -61,7 +61,7 @@ CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &stat
         return verdict;
     }
     const bool synchronous = isSynchronous(member.role);
-    if (status.patroni.synchronousMode != SynchronousMode::Off && !synchronous) {
+    if (synchronousModeInEffect(status) != SynchronousMode::Off && !synchronous) {
         verdict.reason = Words::tr("it is not a synchronous standby");
         return verdict;
     }
@@ -133,6 +133,13 @@ QString withoutQuorum(const HostLoss &loss, const ClusterStatus &status)
 
 } // namespace
 
+SynchronousMode synchronousModeInEffect(const ClusterStatus &status)
+{
+    const bool isStandby = (status.site && status.site->role == SiteRole::Standby)
+                           || std::ranges::count(status.members, MemberRole::StandbyLeader, &MemberStatus::role) > 0;
+    return isStandby ? SynchronousMode::Off : status.patroni.synchronousMode;
+}
+
 std::vector<CandidateVerdict> candidateVerdicts(const ClusterStatus &status, const QString &leader)
 {
     std::vector<CandidateVerdict> candidates;
@@ -150,7 +157,7 @@ std::vector<CandidateVerdict> candidateVerdicts(const ClusterStatus &status, con
 
 bool stopsWrites(const ClusterStatus &status, const QString &replica)
 {
-    return status.patroni.synchronousMode == SynchronousMode::Strict
+    return synchronousModeInEffect(status) == SynchronousMode::Strict
            && std::none_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
                   return member.name != replica && member.name != status.leader && member.state.acceptsConnections();
               });

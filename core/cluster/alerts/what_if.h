@@ -13,6 +13,9 @@ struct CandidateVerdict {
         lossBytes; ///< at most so much of what the leader has committed is missing; absent when unknown
 };
 
+/// Patroni ignores synchronous mode in a standby cluster. Pure.
+[[nodiscard]] SynchronousMode synchronousModeInEffect(const ClusterStatus &status);
+
 /// Every member but the leader; best first. Pure.
 [[nodiscard]] std::vector<CandidateVerdict> candidateVerdicts(const ClusterStatus &status, const QString &leader);
 

@@ -102,6 +102,21 @@ TEST_F(WhatIf, SynchronousModeTakesNobodyElse)
     EXPECT_FALSE(loss.candidates.back().can);
 }
 
+TEST_F(WhatIf, AStandbySiteIgnoresSynchronousMode)
+{
+    status_.patroni.synchronousMode = SynchronousMode::Strict;
+    status_.members[0].role = MemberRole::StandbyLeader;
+    status_.members.pop_back();
+    EXPECT_TRUE(dies("pg1").serviceGoesOn);
+    EXPECT_FALSE(stopsWrites(status_, "pg2"));
+
+    status_.members[0].role = MemberRole::Missing;
+    status_.site.emplace().role = SiteRole::Standby;
+    EXPECT_TRUE(candidateVerdicts(status_, "pg1").front().can);
+    status_.site->role = SiteRole::Primary;
+    EXPECT_FALSE(candidateVerdicts(status_, "pg1").front().can);
+}
+
 TEST_F(WhatIf, TheMostAdvancedQuorumStandbyIsPromoted)
 {
     status_.patroni.synchronousMode = SynchronousMode::On;
