@@ -11284,6 +11284,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Resolve this with the tool that deployed the cluster.</source>
         <translation>Beheben Sie dies mit dem Werkzeug, das den Cluster bereitgestellt hat.</translation>
     </message>
+    <message>
+        <source>%1 cannot be promoted: it is tagged nofailover</source>
+        <translation>%1 kann nicht befördert werden: Es hat das Tag nofailover</translation>
+    </message>
+    <message>
+        <source>choose another replica, or remove the tag and deploy</source>
+        <translation>wählen Sie ein anderes Replikat, oder entfernen Sie das Tag und stellen Sie den Cluster bereit</translation>
+    </message>
+    <message>
+        <source>%1 cannot be promoted: it is not a synchronous standby</source>
+        <translation>%1 kann nicht befördert werden: Es ist kein synchroner Standby</translation>
+    </message>
+    <message>
+        <source>omit the candidate to switch over to a synchronous standby</source>
+        <translation>lassen Sie den Kandidaten weg, damit das Switchover einen synchronen Standby wählt</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>

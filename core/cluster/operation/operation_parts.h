@@ -33,6 +33,13 @@ struct Words {
     return status.backups.empty() ? 0 : status.backups.back().databaseSize;
 }
 
+[[nodiscard]] inline QString lagText(const MemberStatus &member)
+{
+    return member.lag ? Words::tr("last known lag: %1 bytes").arg(*member.lag) : Words::tr("lag unknown");
+}
+
+[[nodiscard]] OperationForecast forecastOf(const Switchover &operation, const Project &project,
+                                           const ClusterStatus &status);
 [[nodiscard]] OperationForecast forecastOf(const ServiceOrder &order, const Project &project,
                                            const ClusterStatus &status);
 [[nodiscard]] OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus &status);

@@ -57,6 +57,28 @@ TEST(Forecast, ASwitchoverNamesWhomPatroniWouldTake)
     EXPECT_EQ(decided(Switchover{}, status), Operation(Switchover{}));
 }
 
+TEST(Forecast, ASwitchoverThatPatroniWouldRejectIsRefused)
+{
+    ClusterStatus status = healthy();
+    const auto codeOf = [&](const Switchover &switchover) {
+        return forecast(switchover, demo(), status).refused.value_or(Error{}).code;
+    };
+    status.patroni.synchronousMode = SynchronousMode::On;
+    EXPECT_EQ(codeOf({"pg2"}), "no-candidate");
+    EXPECT_EQ(codeOf({"pg3"}), "");
+    EXPECT_EQ(codeOf({"pg2", QDateTime::fromString("2026-11-22T12:00:00Z", Qt::ISODate)}), "")
+        << "it can be the synchronous standby by then";
+
+    status.patroni.quorumCommit = true;
+    EXPECT_EQ(codeOf({"pg2"}), "");
+    status.patroni.quorumCommit = false;
+    status.members[0].role = MemberRole::StandbyLeader;
+    EXPECT_EQ(codeOf({"pg2"}), "");
+
+    status.members[1].noFailover = true;
+    EXPECT_EQ(codeOf({"pg2"}), "no-candidate");
+}
+
 TEST(Forecast, WhoLeadsAfterAScheduledSwitchoverIsOpen)
 {
     const Switchover later{{}, QDateTime::fromString("2026-11-22T12:00:00Z", Qt::ISODate)};

@@ -1,0 +1,157 @@
+#include "core/cluster/alerts/what_if.h"
+#include "core/cluster/operation/conditions.h"
+#include "core/cluster/operation/leader_lock.h"
+#include "core/cluster/operation/logical_effects.h"
+#include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/operation/promotion_preview.h"
+#include "core/project/availability/pooler.h"
+
+namespace howdah {
+
+namespace {
+
+/// The candidates for a switchover, best first: one that is not in the project could not be managed as the leader.
+/// A switchover loses no WAL, so a critical difference from the leader matters more than lag.
+std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
+{
+    std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
+    std::stable_partition(verdicts.begin(), verdicts.end(), [&](const CandidateVerdict &one) {
+        return one.can && !isNotStreaming(*memberOf(status, one.member))
+               && !status.logical.unusableCopies.contains(one.member)
+               && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
+    });
+    return verdicts;
+}
+
+/// "pg2: tag nofailover; pg3: it is not synchronous"
+QString whyNot(const std::vector<CandidateVerdict> &verdicts)
+{
+    QStringList reasons;
+    for (const CandidateVerdict &verdict : verdicts)
+        reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
+    return reasons.join(QStringLiteral("; "));
+}
+
+/// A switchover loses nothing only if the leader is there to shut down cleanly.
+std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QString &to)
+{
+    if (status.leader.isEmpty())
+        return refusal("no-leader", Words::tr("cluster %1 has no leader to switch over from").arg(status.cluster),
+                       Words::tr("use a failover when the cluster has no leader"));
+    if (const MemberStatus *candidate = memberOf(status, to); candidate != nullptr && !candidate->inProject)
+        return notInProject(to);
+    return uncheckedLeader(status);
+}
+
+Error unfitCandidate(const ClusterStatus &status, const QString &to)
+{
+    const MemberStatus *candidate = memberOf(status, to);
+    return refusal("no-candidate",
+                   Words::tr("%1 cannot be promoted: %2")
+                       .arg(to, candidate == nullptr  ? Words::tr("it is not a member")
+                                : to == status.leader ? Words::tr("it is already the leader")
+                                                      : Words::tr("its state is \"%1\"").arg(candidate->state)),
+                   Words::tr("specify a running replica"));
+}
+
+/// Patroni rejects these candidates, but only after Howdah has waited for a backup and paused the pooler.
+std::optional<Error> rejectedByPatroni(const MemberStatus &candidate, const ClusterStatus &status)
+{
+    if (candidate.noFailover)
+        return refusal("no-candidate", Words::tr("%1 cannot be promoted: it is tagged nofailover").arg(candidate.name),
+                       Words::tr("choose another replica, or remove the tag and deploy"));
+    if (synchronousModeInEffect(status) != SynchronousMode::Off && !status.patroni.quorumCommit
+        && !isSynchronous(candidate.role))
+        return refusal("no-candidate",
+                       Words::tr("%1 cannot be promoted: it is not a synchronous standby").arg(candidate.name),
+                       Words::tr("omit the candidate to switch over to a synchronous standby"));
+    return std::nullopt;
+}
+
+} // namespace
+
+OperationForecast forecastOf(const Switchover &operation, const Project &project, const ClusterStatus &status)
+{
+    OperationForecast f;
+    f.danger = 1;
+    const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
+    const bool anyCan = !verdicts.empty() && verdicts.front().can;
+    const bool isOpen =
+        operation.candidate.isEmpty() && operation.at.isValid(); // Patroni chooses when the time has come
+    const QString to = !operation.candidate.isEmpty() ? operation.candidate
+                       : anyCan                       ? verdicts.front().member
+                                                      : QString();
+    const QString named = isOpen ? Words::tr("the best replica at that time") : to;
+    f.title = to.isEmpty() ? Words::tr("Switch over from %1").arg(status.leader)
+                           : Words::tr("Switch over from %1 to %2")
+                                 .arg(status.leader.isEmpty() ? Words::tr("(no leader)") : status.leader, named);
+    f.refused = refusedSwitchover(status, to);
+    if (f.refused)
+        return f;
+    if (to.isEmpty()) {
+        f.refused = refusal(
+            "no-candidate",
+            verdicts.empty() ? Words::tr("%1 has no replica to promote").arg(status.cluster)
+                             : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
+            Words::tr("bring a replica back online first"));
+        return f;
+    }
+    const MemberStatus *candidate = memberOf(status, to);
+    if (candidate == nullptr || to == status.leader || !candidate->state.acceptsConnections()) {
+        f.refused = unfitCandidate(status, to);
+        return f;
+    }
+    if (!operation.at.isValid())
+        f.refused = rejectedByPatroni(*candidate, status);
+    if (f.refused)
+        return f;
+    if (status.paused && operation.candidate.isEmpty()) {
+        f.refused = refusal(
+            "cluster-paused",
+            Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
+            Words::tr("specify a candidate, or resume automatic failover first"));
+        return f;
+    }
+    f.effects
+        << (operation.at.isValid()
+                ? Words::tr("%1 is shut down cleanly.").arg(status.leader)
+                : Words::tr("%1 is shut down cleanly, but only if %2 confirms that it has all committed transactions "
+                            "(%3).")
+                      .arg(status.leader, to, lagText(*candidate)))
+        << (hasPooler(project)
+                ? Words::tr("Writes stop for a few seconds, until %1 is promoted.")
+                : Words::tr("Writes fail for a few seconds, until %1 is promoted and HAProxy detects the change."))
+               .arg(named)
+        << Words::tr("%1 rejoins as a replica automatically.").arg(status.leader)
+        << (hasPooler(project) ? Words::tr("Connections to the leader that bypass the pooler are closed.")
+                               : Words::tr("Open connections to the leader are closed."));
+    f.warn(logicalEffectsOfSwitchover(status));
+    if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
+        f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
+                         .arg(switchoverBackupWait.count());
+    f.downtime = Words::tr("Writes stop for about 2 to %1 s, or longer under heavy load")
+                     .arg(std::max(3, status.patroni.loopWait));
+    const QString chosen = isOpen ? QString() : to;
+    addPromotionEffects(f, chosen, status);
+    if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {
+        f.peril = {project.cluster, std::move(losses)};
+        f.danger = 3;
+    }
+    if (operation.at.isValid())
+        f.warn(Words::tr("Patroni runs the switchover at %1, and Howdah checks nothing at that time. A candidate that "
+                         "has stopped streaming by then loses the latest commits.")
+                   .arg(iso(operation.at)));
+    return f;
+}
+
+Operation decided(const Operation &operation, const ClusterStatus &status)
+{
+    const auto *switchover = std::get_if<Switchover>(&operation);
+    if (switchover == nullptr || !switchover->candidate.isEmpty() || switchover->at.isValid() || status.paused)
+        return operation;
+    const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
+    return verdicts.empty() || !verdicts.front().can ? operation : Switchover{verdicts.front().member};
+}
+
+} // namespace howdah
