@@ -69,6 +69,28 @@ std::optional<Error> rejectedByPatroni(const MemberStatus &candidate, const Clus
     return std::nullopt;
 }
 
+/// `to` is the named candidate or the best one, and is empty if there is none.
+std::optional<Error> refusedCandidate(const Switchover &operation, const QString &to, const ClusterStatus &status)
+{
+    if (to.isEmpty()) {
+        const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
+        return refusal("no-candidate",
+                       verdicts.empty()
+                           ? Words::tr("%1 has no replica to promote").arg(status.cluster)
+                           : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
+                       Words::tr("bring a replica back online first"));
+    }
+    const MemberStatus *candidate = memberOf(status, to);
+    if (candidate == nullptr || to == status.leader || !candidate->state.acceptsConnections())
+        return unfitCandidate(status, to);
+    if (status.paused && operation.candidate.isEmpty())
+        return refusal(
+            "cluster-paused",
+            Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
+            Words::tr("specify a candidate, or resume automatic failover first"));
+    return operation.at.isValid() ? std::nullopt : rejectedByPatroni(*candidate, status);
+}
+
 } // namespace
 
 OperationForecast forecastOf(const Switchover &operation, const Project &project, const ClusterStatus &status)
@@ -87,38 +109,16 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
                            : Words::tr("Switch over from %1 to %2")
                                  .arg(status.leader.isEmpty() ? Words::tr("(no leader)") : status.leader, named);
     f.refused = refusedSwitchover(status, to);
+    if (!f.refused)
+        f.refused = refusedCandidate(operation, to, status);
     if (f.refused)
         return f;
-    if (to.isEmpty()) {
-        f.refused = refusal(
-            "no-candidate",
-            verdicts.empty() ? Words::tr("%1 has no replica to promote").arg(status.cluster)
-                             : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
-            Words::tr("bring a replica back online first"));
-        return f;
-    }
-    const MemberStatus *candidate = memberOf(status, to);
-    if (candidate == nullptr || to == status.leader || !candidate->state.acceptsConnections()) {
-        f.refused = unfitCandidate(status, to);
-        return f;
-    }
-    if (!operation.at.isValid())
-        f.refused = rejectedByPatroni(*candidate, status);
-    if (f.refused)
-        return f;
-    if (status.paused && operation.candidate.isEmpty()) {
-        f.refused = refusal(
-            "cluster-paused",
-            Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
-            Words::tr("specify a candidate, or resume automatic failover first"));
-        return f;
-    }
     f.effects
         << (operation.at.isValid()
                 ? Words::tr("%1 is shut down cleanly.").arg(status.leader)
                 : Words::tr("%1 is shut down cleanly, but only if %2 confirms that it has all committed transactions "
                             "(%3).")
-                      .arg(status.leader, to, lagText(*candidate)))
+                      .arg(status.leader, to, lagText(*memberOf(status, to))))
         << (hasPooler(project)
                 ? Words::tr("Writes stop for a few seconds, until %1 is promoted.")
                 : Words::tr("Writes fail for a few seconds, until %1 is promoted and HAProxy detects the change."))
