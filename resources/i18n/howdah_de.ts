@@ -11297,8 +11297,8 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1 kann nicht befördert werden: Es ist kein synchroner Standby</translation>
     </message>
     <message>
-        <source>omit the candidate to switch over to a synchronous standby</source>
-        <translation>lassen Sie den Kandidaten weg, damit das Switchover einen synchronen Standby wählt</translation>
+        <source>specify a member whose role is sync standby</source>
+        <translation>geben Sie ein Mitglied an, das synchroner Standby ist</translation>
     </message>
 </context>
 <context>

@@ -65,7 +65,7 @@ std::optional<Error> rejectedByPatroni(const MemberStatus &candidate, const Clus
         && !isSynchronous(candidate.role))
         return refusal("no-candidate",
                        Words::tr("%1 cannot be promoted: it is not a synchronous standby").arg(candidate.name),
-                       Words::tr("omit the candidate to switch over to a synchronous standby"));
+                       Words::tr("specify a member whose role is sync standby"));
     return std::nullopt;
 }
 
