@@ -8,6 +8,8 @@
 #include "core/facts/postgres/lost_slot.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/platform/platform.h"
+#include "core/project/cluster_paths.h"
 #include "core/project/member_slot.h"
 #include "core/project/required_secrets.h"
 #include "core/record/cluster_record.h"
@@ -105,14 +107,30 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
     step.optional = true;
 }
 
-void addMemberWait(Plan &plan, const Operation &operation, const Project &project, const ClusterStatus &status)
+/// The data of a member that is started or reinitialized may be missing, or on a disk that is not mounted yet. "" = unknown.
+QString expectedDataDirectory(const MemberStatus &member, const Snapshot &snapshot)
 {
+    const Project &project = snapshot.project;
+    if (!member.dataDirectory.isEmpty())
+        return member.dataDirectory;
+    if (project.isForeign())
+        return project.patroni.foreign.dataDirectory;
+    const ClusterPaths paths(project.cluster);
+    if (!project.postgres.dataParent.isEmpty())
+        return paths.dataDirectory(project.postgres.dataParent);
+    const Result<Platform> platform = platformFor(project, hostIn(snapshot.facts, member.name).os);
+    return platform ? paths.dataDirectory(platform->postgresHome) : QString();
+}
+
+void addMemberWait(Plan &plan, const Operation &operation, const Snapshot &snapshot, const ClusterStatus &status)
+{
+    const Project &project = snapshot.project;
     const MemberStatus *member = memberOf(status, awaitedMember(operation, status));
     if (member == nullptr)
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
-    const Command wait =
-        awaitReplica(project, member->name, restAddressOf(project, member->name, {}).host, member->dataDirectory);
+    const Command wait = awaitReplica(project, member->name, restAddressOf(project, member->name, {}).host,
+                                      expectedDataDirectory(*member, snapshot));
     appendStep(plan, member->name, QStringLiteral("copy"), title).changes.push_back({title, {}, {wait}, {}, {}});
 }
 
@@ -250,7 +268,7 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         step.wayBack = restartWayBack(turn, snapshot.project, context.before, snapshot.facts);
         requests.push_back({step.id, interruptedReplica(turn, context.before), pause});
     }
-    addMemberWait(plan, operation_, snapshot.project, context.before);
+    addMemberWait(plan, operation_, snapshot, context.before);
     if (const auto *patch = std::get_if<PatchConfig>(&operation_))
         guardConfigChange(plan, *patch, snapshot.project, context.before, snapshot.facts);
     for (const Request &request : requests) {

@@ -292,6 +292,12 @@ def test_the_files_of_a_started_member_are_synced(host):
     assert host.lines("synced") == ["-f %s" % host.data]
 
 
+def test_a_member_with_an_unknown_data_directory_is_awaited(host):
+    host.come_up()
+    host.program("sync", 'test -e "$2"')
+    assert host.wait("replica", data="") == ""
+
+
 def test_a_replica_does_not_wait_for_ever_for_a_leader_to_copy_from(host):
     host.write("journal", "INFO: waiting for leader to bootstrap\n")
     host.cluster = listing(("pg2", "replica", "starting"))

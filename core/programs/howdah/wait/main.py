@@ -90,7 +90,7 @@ def await_goal(order: WaitOrder, move_script: str) -> None:
             write_on_leader(order, observer.listing())
         history = after_repair(history, action)
         pause(observer)
-    if is_start(order):  # Patroni does not sync the configuration files that it writes
+    if is_start(order) and order.data:  # Patroni does not sync the configuration files that it writes
         run_as_root(["sync", "-f", order.data])
 
 

@@ -18,7 +18,7 @@ class WaitOrder(Order):
     cluster: str
     member: str
     unit: str
-    data: str
+    data: str  # empty if it is unknown
     urls: List[str]  # of Patroni's REST API; the first is this member's
     authority: str
     stall_seconds: int

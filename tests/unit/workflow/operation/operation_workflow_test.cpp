@@ -362,6 +362,18 @@ TEST_F(Operations, AStartedMemberIsAwaitedOnItsHostWhileItIsRewound)
     EXPECT_TRUE(result().settled);
 }
 
+TEST_F(Operations, AMemberWithoutReadableDataIsAwaitedInTheDirectoryOfTheProject)
+{
+    project.postgres.dataParent = "/srv";
+    show({{.states = {{"pg2", "stopped"}}}});
+    OperationWorkflow workflow(ServiceOrder{"pg2", ServiceId::Patroni, true});
+    Prepared prepared = prepare(workflow);
+    prepared.facts["pg2"].control.clear();
+    const Plan plan = workflow.plan(prepared);
+    ASSERT_EQ(plan.steps.size(), 2);
+    EXPECT_THAT(commandsOf(plan.steps[1]).at(0).input().toStdString(), HasSubstr(R"("data":"/srv/data_demo")"));
+}
+
 TEST_F(Operations, AUnitThatDoesNotStartIsARefusal)
 {
     show({{.states = {{"pg2", "stopped"}}}});
