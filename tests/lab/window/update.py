@@ -35,7 +35,7 @@ def main(howdah, work, project, secrets, known_hosts):
         person.picture(program.work / "steps.png")
         person.press("Schedule update")
         person.await_text("scheduled", 20)
-        await_text(person, ": done and verified", 800)
+        await_text(person, " and verified", 800)  # on the Deploy page or in the status bar
     except Lost as error:
         fail(str(error))
     finally:
