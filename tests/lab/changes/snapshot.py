@@ -9,6 +9,7 @@ import os
 import re
 import subprocess
 import sys
+import time
 
 CLUSTER, SINCE = sys.argv[1], float(sys.argv[2])
 PATRONI = f"/etc/patroni_{CLUSTER}.yml"
@@ -67,6 +68,16 @@ def server():
     return state
 
 
+def settled_server():
+    """Patroni restarts a replica to copy a logical slot. The rules are read last, so a restart leaves them out."""
+    for _ in range(30):
+        state = server()
+        if "rule 1" in state:
+            break
+        time.sleep(1)
+    return state
+
+
 def units():
     names = {
         line.split()[0]
@@ -103,4 +114,4 @@ def files():
     return state
 
 
-print(json.dumps({**units(), **files(), **(server() if os.path.exists(PATRONI) else {})}))
+print(json.dumps({**units(), **files(), **(settled_server() if os.path.exists(PATRONI) else {})}))
