@@ -371,7 +371,7 @@ TEST_F(Operations, AMemberWithoutReadableDataIsAwaitedInTheDirectoryOfTheProject
     prepared.facts["pg2"].control.clear();
     const Plan plan = workflow.plan(prepared);
     ASSERT_EQ(plan.steps.size(), 2);
-    EXPECT_THAT(commandsOf(plan.steps[1]).at(0).input().toStdString(), HasSubstr(R"("data":"/srv/data_demo")"));
+    EXPECT_THAT(commandsOf(plan.steps[1]).at(0).argv().last().toStdString(), HasSubstr(R"("data":"/srv/data_demo")"));
 }
 
 TEST_F(Operations, AUnitThatDoesNotStartIsARefusal)
