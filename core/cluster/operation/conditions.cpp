@@ -129,7 +129,9 @@ std::vector<Condition> conditionsFor(const OperationIntent &intent, const AlertI
     if (isRepair(intent, input, alerts))
         return found;
     for (const Alert &alert : alerts) {
-        if (const Gate gate = gateOf(alert, intent, input); gate != Gate::Allow)
+        // A notice reports no present fault, so the DBA could do nothing about a refusal.
+        const Gate limit = alert.level == AlertLevel::Notice ? Gate::Warn : Gate::Refuse;
+        if (const Gate gate = std::min(gateOf(alert, intent, input), limit); gate != Gate::Allow)
             found.push_back({gate, name(alert.kind), alert.host,
                              alert.kind == AlertKind::StartFails ? alert.what + u' ' + alert.cause : alert.what,
                              alert.next});

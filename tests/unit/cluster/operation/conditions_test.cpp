@@ -63,6 +63,21 @@ TEST_F(Conditions, AHealthyClusterHoldsNothingBack)
         EXPECT_EQ(obstacles({kind, "pg1", "pg2"}), "");
 }
 
+TEST_F(Conditions, AMemberThatHasRecoveredFromAFenceMayBeTheCandidate)
+{
+    const ClusterStatus status = clusterStatus(cluster_.project, cluster_.facts);
+    const QMap<QString, Error> failures;
+    const auto gateWith = [&](AlertLevel level) {
+        return conditionsFor({OperationClass::Switchover, "pg1", "pg2"},
+                             {cluster_.project, status, cluster_.facts, failures, {}},
+                             {{AlertKind::MemberFenced, level, {}, "pg2", {}, {}, {}, {}}})
+            .at(0)
+            .gate;
+    };
+    EXPECT_EQ(gateWith(AlertLevel::Problem), Gate::Refuse);
+    EXPECT_EQ(gateWith(AlertLevel::Notice), Gate::Warn);
+}
+
 TEST_F(Conditions, OnlyTheCandidateMustStream)
 {
     setStates({{"pg2", "in archive recovery"}});
