@@ -137,9 +137,10 @@ case_restart-without-repository() {
     writes_resume 30
 }
 # The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
-case_wal-only-in-archive() {
-    local lagging other
-    lagging=$(a_replica) other=$(printf '%s\n' "${members[@]}" | grep -vx -e "$primary" -e "$lagging")
+# MEMBER: becomes the only running member. It lacks WAL that only the archive has, and the repository does not respond.
+strand_member() {
+    local lagging=$1 other
+    other=$(printf '%s\n' "${members[@]}" | grep -vx -e "$primary" -e "$lagging")
     as_root "$lagging" systemctl stop "patroni_$cluster"
     fill_segments 1
     outlast 2
@@ -155,9 +156,26 @@ case_wal-only-in-archive() {
     as_root "$lagging" systemctl start "patroni_$cluster"
     is_waiting() { as_root "$lagging" ps -e -o etimes,args | awk '$1 > 15 && /sh -c.* archive-get [0-9A-F]+ / { found = 1 } END { exit !found }'; }
     await 60 "$lagging waits for the repository" is_waiting
+}
+case_wal-only-in-archive() {
+    local lagging
+    lagging=$(a_replica)
+    strand_member "$lagging"
     "$lab" heal s3 2>/dev/null
     ledger_rows 1 >"$work/ledger.acknowledged"
     await 180 "$lagging has every row" members_have_ledger "$lagging"
+}
+# The steps of backups.md.
+case_archived-wal-is-given-up() {
+    local lagging
+    lagging=$(a_replica)
+    strand_member "$lagging"
+    allow_lost "acknowledged > $started - 5"
+    as_root "$lagging" sh -c "systemctl stop member_check_$cluster && rm /run/member_check_$cluster/lost-leader"
+    await 60 "$lagging starts" superuser "$lagging" app 'select 1'
+    run failover --candidate "$lagging" --confirm "$cluster"
+    as_root "$lagging" systemctl start "member_check_$cluster"
+    await 60 "$lagging accepts writes without the repository" superuser "$lagging" app 'select txid_current()'
 }
 # A timeline that only the repository knows, as after a restore that was undone.
 case_timeline-not-reused() {
@@ -181,6 +199,9 @@ case_timeline-never-seen() {
     ledger_rows 1 >"$work/ledger.acknowledged"
     await 30 "$stale has every row" members_have_ledger "$stale"
     allow_asynchronous_loss
+    # Each shutdown ends a segment. Beyond this limit, the member would wait for the repository, as in wal-only-in-archive.
+    patronictl_on "$primary" edit-config --force -s maximum_lag_on_failover=1073741824
+    undo+=("patronictl_on $stale edit-config --force -s maximum_lag_on_failover=1048576")
     as_root "$stale" systemctl stop "patroni_$cluster" "member_check_$cluster"
     patronictl_on "$primary" switchover --candidate "$other" --force
     timeline_of() { superuser "$1" app 'select left(pg_walfile_name(pg_current_wal_lsn()), 8)'; }
