@@ -136,7 +136,6 @@ case_restart-without-repository() {
     run restart "$primary" --yes
     writes_resume 30
 }
-# The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
 # MEMBER: becomes the only running member. It lacks WAL that only the archive has, and the repository does not respond.
 strand_member() {
     local lagging=$1 other
@@ -157,6 +156,7 @@ strand_member() {
     is_waiting() { as_root "$lagging" ps -e -o etimes,args | awk '$1 > 15 && /sh -c.* archive-get [0-9A-F]+ / { found = 1 } END { exit !found }'; }
     await 60 "$lagging waits for the repository" is_waiting
 }
+# The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
 case_wal-only-in-archive() {
     local lagging
     lagging=$(a_replica)
