@@ -3,6 +3,7 @@
 #include "core/facts/host/haproxy_instance.h"
 #include "core/platform/family.h"
 #include "core/platform/platform_text.h"
+#include "core/project/cluster_paths.h"
 
 #include <algorithm>
 #include <array>
@@ -148,6 +149,19 @@ Result<Platform> platformFor(const Project &project, const OsFacts &os)
                         os.prettyName.isEmpty() ? PlatformText::tr("this operating system is not supported")
                                                 : PlatformText::tr("%1 is not supported").arg(os.prettyName),
                         PlatformText::tr("supported systems: %1").arg(supportedSystems())));
+}
+
+QString dataDirectoryFor(const Project &project, const OsFacts &os)
+{
+    if (project.isForeign())
+        return project.patroni.foreign.dataDirectory;
+    const ClusterPaths paths(project.cluster);
+    if (!project.postgres.dataParent.isEmpty())
+        return paths.dataDirectory(project.postgres.dataParent);
+    Project anyVersion = project;
+    anyVersion.packages.source = PackageSource::Custom;
+    const Result<Platform> platform = platformFor(anyVersion, os);
+    return platform ? paths.dataDirectory(platform->postgresHome) : QString();
 }
 
 QString supportedSystems()

@@ -87,6 +87,9 @@ struct Platform {
 /// Blocked when the OS is not supported, naming what is.
 [[nodiscard]] Result<Platform> platformFor(const Project &project, const OsFacts &os);
 
+/// Where a member has or will have its data, even if that is not mounted; "" = the OS is not supported.
+[[nodiscard]] QString dataDirectoryFor(const Project &project, const OsFacts &os);
+
 /// "Debian 12, 13; Ubuntu 24.04, …": without releases that need a custom package source.
 [[nodiscard]] QString supportedSystems();
 

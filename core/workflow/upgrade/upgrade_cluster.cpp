@@ -299,9 +299,7 @@ QString binDirectoryOn(const Snapshot &snapshot, const QString &member, int vers
 
 QString dataDirectoryOn(const Snapshot &snapshot, const QString &member)
 {
-    const QString &parent = snapshot.project.postgres.dataParent;
-    return ClusterPaths(snapshot.project.cluster)
-        .dataDirectory(parent.isEmpty() ? platformAt(snapshot, member, 0).postgresHome : parent);
+    return dataDirectoryFor(snapshot.project, snapshot.facts.value(member).os);
 }
 
 QStringList memberNames(const Project &project)
