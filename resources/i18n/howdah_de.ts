@@ -3625,6 +3625,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Start Patroni on %1.</source>
         <translation>Starten Sie Patroni auf %1.</translation>
     </message>
+    <message>
+        <source>Restore the connection to the repository; only if that is impossible, fail over and lose the commits that the new leader lacks.</source>
+        <translation>Stellen Sie die Verbindung zum Repository wieder her; führen Sie nur dann ein Failover aus, wenn das nicht möglich ist, denn die Commits, die dem neuen Leader fehlen, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>Restore the connection to the repository, or bring %1 back online; only if neither is possible, fail over and lose the commits that the new leader lacks.</source>
+        <translation>Stellen Sie die Verbindung zum Repository wieder her, oder bringen Sie %1 wieder in Betrieb; führen Sie nur dann ein Failover aus, wenn beides nicht möglich ist, denn die Commits, die dem neuen Leader fehlen, gehen verloren.</translation>
+    </message>
+    <message>
+        <source>%1 lacks WAL of the former leader, and cannot read the backup repository</source>
+        <translation>%1 fehlt WAL des früheren Leaders, und das Backup-Repository ist von dort nicht lesbar</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -11299,6 +11311,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>specify a member whose role is sync standby</source>
         <translation>geben Sie ein Mitglied an, das synchroner Standby ist</translation>
+    </message>
+    <message>
+        <source>%1 is waiting for WAL from the backup repository, which it cannot read. The failover ends that wait, and the commits in that WAL are lost. If the repository can be brought back soon, wait for it.</source>
+        <translation>%1 wartet auf WAL aus dem Backup-Repository, das von dort nicht lesbar ist. Das Failover beendet das Warten, und die Commits in diesem WAL gehen verloren. Wenn das Repository bald wieder verfügbar ist, warten Sie darauf.</translation>
     </message>
 </context>
 <context>
@@ -23265,6 +23281,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Release the lock with %1. If no other member becomes the leader, repeat the failover.</source>
         <translation>Geben Sie die Sperre mit %1 frei. Wenn kein anderes Mitglied Leader wird, wiederholen Sie den Failover.</translation>
+    </message>
+    <message>
+        <source>Stop waiting for the backup repository on %1</source>
+        <translation>Auf %1 nicht länger auf das Backup-Repository warten</translation>
     </message>
 </context>
 <context>

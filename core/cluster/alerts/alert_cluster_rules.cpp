@@ -153,6 +153,7 @@ struct ElectionVerdict {
     bool needsAction =
         false; ///< it would remain after the faults that have their own alerts are resolved, or offers a way around them
     bool isPending = false;
+    std::optional<FailedPart> component{};
 };
 
 /// What keeps Patroni from holding an election at all.
@@ -188,6 +189,23 @@ std::optional<ElectionVerdict> obstacleToElection(const AlertInput &input)
     return std::nullopt;
 }
 
+std::optional<ElectionVerdict> awaitedArchive(const ClusterStatus &status, const QStringList &away)
+{
+    const auto waiting = std::ranges::find_if(status.members, &MemberStatus::awaitsArchive);
+    if (waiting == status.members.end())
+        return std::nullopt;
+    const QString next =
+        away.isEmpty()
+            ? AlertText::tr("Restore the connection to the repository; only if that is impossible, fail over and lose "
+                            "the commits that the new leader lacks.")
+            : AlertText::tr("Restore the connection to the repository, or bring %1 back online; only if neither is "
+                            "possible, fail over and lose the commits that the new leader lacks.")
+                  .arg(away.join(QStringLiteral(", ")));
+    return ElectionVerdict{
+        AlertText::tr("%1 lacks WAL of the former leader, and cannot read the backup repository").arg(waiting->name),
+        withCommand(next, taskCommand(TaskId::Failover, "PROJECT MEMBER")), true, false, FailedPart::Repository};
+}
+
 ElectionVerdict electionVerdict(const AlertInput &input)
 {
     const ClusterStatus &status = input.status;
@@ -202,6 +220,8 @@ ElectionVerdict electionVerdict(const AlertInput &input)
     const QString reasons = whyNobodyIsEligible(status);
     if (reasons.isEmpty())
         return {AlertText::tr("no member has been promoted yet"), readLogs, false, true};
+    if (const std::optional<ElectionVerdict> archive = awaitedArchive(status, away))
+        return *archive;
     const QString next =
         away.isEmpty()
             ? AlertText::tr("Fail over to the most advanced member; commits that it lacks are lost.")
@@ -256,6 +276,7 @@ Alert noLeader(const AlertInput &input)
               verdict.cause, verdict.next);
     alert.since = seen;
     alert.hasOwnCause = verdict.needsAction;
+    alert.component = verdict.component;
     const PatroniSettings &patroni = input.status.patroni;
     if (verdict.isPending)
         alert.patience = patienceWith(input, {}, patroni.ttl + 2 * patroni.loopWait + patroni.retryTimeout,

@@ -98,6 +98,11 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
                      .arg(candidate->name, lagText(*candidate));
     addOldLeader(f, status);
     f.downtime = Words::tr("Writes resume a few seconds after you confirm");
+    if (candidate->awaitsArchive)
+        f.warn(Words::tr("%1 is waiting for WAL from the backup repository, which it cannot read. The failover ends "
+                         "that wait, and the commits in that WAL are lost. If the repository can be brought back "
+                         "soon, wait for it.")
+                   .arg(candidate->name));
     addAbsent(f, candidate->name, status);
     f.warn(logicalEffectsOfFailover(status.logical));
     addUnloggedTables(f, status);

@@ -66,6 +66,7 @@ struct MemberStatus {
     bool slotLost = false;                  ///< its replication slot on the leader is invalidated
     QString otherRole{};                    ///< Patroni's term for MemberRole::Other
     bool isStalled = false;                 ///< its member check reports a fault, or has fenced it
+    bool awaitsArchive = false;             ///< it lacks WAL of the lost leader, and cannot read the repository
     bool isWritable = false;                ///< its server reports that it is not in recovery
     bool isRoleUnread = false;              ///< its server is listening, but answers neither Patroni nor Howdah
 

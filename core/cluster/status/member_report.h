@@ -72,6 +72,7 @@ struct MemberReport {
     QString backlogDirectory{};
     QDateTime backlogSince{};
     bool walCommandFails = false; ///< archive_command and restore_command cannot run their Python program
+    bool awaitsArchive = false;   ///< see howdah/member/lost_leader.py
     std::vector<StartFailure> startFailures{};
     std::vector<LoginFailure> loginFailures{};
     QStringList missingSlots{};

@@ -9,7 +9,7 @@
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/platform/platform.h"
-#include "core/project/cluster_paths.h"
+#include "core/project/availability/member_check_names.h"
 #include "core/project/member_slot.h"
 #include "core/project/required_secrets.h"
 #include "core/record/cluster_record.h"
@@ -107,19 +107,21 @@ void addLostSlot(Plan &plan, const Operation &operation, const Snapshot &snapsho
     step.optional = true;
 }
 
-/// The data of a member that is started or reinitialized may be missing, or on a disk that is not mounted yet. "" = unknown.
-QString expectedDataDirectory(const MemberStatus &member, const Snapshot &snapshot)
+/// The promotion would otherwise wait for pgBackRest's timeouts. See howdah/member/lost_leader.py.
+void giveUpArchive(Plan &plan, const Operation &operation, const ClusterStatus &status)
 {
-    const Project &project = snapshot.project;
-    if (!member.dataDirectory.isEmpty())
-        return member.dataDirectory;
-    if (project.isForeign())
-        return project.patroni.foreign.dataDirectory;
-    const ClusterPaths paths(project.cluster);
-    if (!project.postgres.dataParent.isEmpty())
-        return paths.dataDirectory(project.postgres.dataParent);
-    const Result<Platform> platform = platformFor(project, hostIn(snapshot.facts, member.name).os);
-    return platform ? paths.dataDirectory(platform->postgresHome) : QString();
+    const auto *failover = std::get_if<Failover>(&operation);
+    const MemberStatus *candidate = failover != nullptr ? memberOf(status, failover->candidate) : nullptr;
+    if (candidate == nullptr || !candidate->awaitsArchive)
+        return;
+    const QString title = WorkflowText::tr("Stop waiting for the backup repository on %1").arg(candidate->name);
+    const QString directory = MemberCheckNames{status.cluster}.stateDirectory();
+    const Command copy = Command::program({QStringLiteral("cp"), directory + QStringLiteral("/lost-leader"),
+                                           directory + QStringLiteral("/given-up")})
+                             .as(QStringLiteral("postgres"));
+    Step &step = appendStep(plan, candidate->name, QStringLiteral("archive"), title);
+    step.changes.push_back({title, {}, {copy}, {}, {}});
+    step.optional = true;
 }
 
 void addMemberWait(Plan &plan, const Operation &operation, const Snapshot &snapshot, const ClusterStatus &status)
@@ -129,8 +131,10 @@ void addMemberWait(Plan &plan, const Operation &operation, const Snapshot &snaps
     if (member == nullptr)
         return;
     const QString title = WorkflowText::tr("Wait until %1 is running as a replica").arg(member->name);
-    const Command wait = awaitReplica(project, member->name, restAddressOf(project, member->name, {}).host,
-                                      expectedDataDirectory(*member, snapshot));
+    const QString data = member->dataDirectory.isEmpty()
+                             ? dataDirectoryFor(project, hostIn(snapshot.facts, member->name).os)
+                             : member->dataDirectory;
+    const Command wait = awaitReplica(project, member->name, restAddressOf(project, member->name, {}).host, data);
     appendStep(plan, member->name, QStringLiteral("copy"), title).changes.push_back({title, {}, {wait}, {}, {}});
 }
 
@@ -238,6 +242,7 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         return {{}, {*seen.refused}};
     Plan plan;
     addLostSlot(plan, operation_, snapshot, context.before);
+    giveUpArchive(plan, operation_, context.before);
     struct Request {
         QString step;
         QString replica;

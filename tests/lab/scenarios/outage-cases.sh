@@ -153,8 +153,11 @@ strand_member() {
     done
     cut_off s3
     as_root "$lagging" systemctl start "patroni_$cluster"
-    is_waiting() { as_root "$lagging" ps -e -o etimes,args | awk '$1 > 15 && /sh -c.* archive-get [0-9A-F]+ / { found = 1 } END { exit !found }'; }
-    await 60 "$lagging waits for the repository" is_waiting
+    is_waiting() {
+        { ctl status -o json || true; } | json "any(g['component'] == 'repository' and j['alerts'][g['alerts'][0]]['kind'] == 'no-leader'
+            for g in j['alert_groups']) or sys.exit(str(j['alert_groups']))"
+    }
+    await 90 "status reports that $lagging waits for the repository" is_waiting
 }
 # The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
 case_wal-only-in-archive() {
@@ -165,17 +168,25 @@ case_wal-only-in-archive() {
     ledger_rows 1 >"$work/ledger.acknowledged"
     await 180 "$lagging has every row" members_have_ledger "$lagging"
 }
-# The steps of backups.md.
+# As with plain pgBackRest, a promotion by patronictl outlasts a short outage of the repository.
+case_promotion-awaits-archive() {
+    local lagging
+    lagging=$(a_replica)
+    strand_member "$lagging"
+    patronictl_on "$lagging" failover --candidate "$lagging" --force
+    await 60 "status reports the promotion" has_alert promotion-stalled "$lagging"
+    "$lab" heal s3 2>/dev/null
+    ledger_rows 1 >"$work/ledger.acknowledged"
+    await 180 "$lagging accepts writes" superuser "$lagging" app 'select txid_current()'
+    members_have_ledger "$lagging"
+}
 case_archived-wal-is-given-up() {
     local lagging
     lagging=$(a_replica)
     strand_member "$lagging"
     allow_lost "acknowledged > $started - 5"
-    as_root "$lagging" sh -c "systemctl stop member_check_$cluster && rm /run/member_check_$cluster/lost-leader"
-    await 60 "$lagging starts" superuser "$lagging" app 'select 1'
     run failover --candidate "$lagging" --confirm "$cluster"
-    as_root "$lagging" systemctl start "member_check_$cluster"
-    await 60 "$lagging accepts writes without the repository" superuser "$lagging" app 'select txid_current()'
+    await 30 "$lagging accepts writes without the repository" superuser "$lagging" app 'select txid_current()'
 }
 # A timeline that only the repository knows, as after a restore that was undone.
 case_timeline-not-reused() {
@@ -199,7 +210,7 @@ case_timeline-never-seen() {
     ledger_rows 1 >"$work/ledger.acknowledged"
     await 30 "$stale has every row" members_have_ledger "$stale"
     allow_asynchronous_loss
-    # Each shutdown ends a segment. Beyond this limit, the member would wait for the repository, as in wal-only-in-archive.
+    # Each shutdown ends a segment. Beyond this limit, the promotion would wait for the repository, as in promotion-awaits-archive.
     patronictl_on "$primary" edit-config --force -s maximum_lag_on_failover=1073741824
     undo+=("patronictl_on $stale edit-config --force -s maximum_lag_on_failover=1048576")
     as_root "$stale" systemctl stop "patroni_$cluster" "member_check_$cluster"

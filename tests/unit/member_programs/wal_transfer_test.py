@@ -4,9 +4,9 @@ import fcntl
 import struct
 import subprocess
 
-from howdah.member import timelines, wal_transfer
+from howdah.member import timelines
 from howdah.member.wal_directory import Wal
-from wal_fixture import MIB, WalFixture, segment
+from wal_fixture import WalFixture, segment
 
 
 class FakeEtcd(dict):
@@ -119,11 +119,3 @@ class WalTransfer(WalFixture):
         fcntl.flock(self.outage, fcntl.LOCK_EX)
         self.assertEqual(self.call("archive-push", "pg_wal/" + segment(1)), 126)
         self.assertEqual(self.wal.with_status(".ready"), [segment(1)])
-
-    def test_only_complete_segments_of_a_lost_leader_that_the_member_lacks_are_awaited(self):
-        self.add_wal(segment(4), "done")
-        names = [segment(4), segment(4, timeline=2), segment(5), segment(6), "00000002.history"]
-        self.assertEqual(
-            [name for name in names if wal_transfer.is_only_in_archive(self.wal, name, str(6 * MIB + 1))], [segment(5)]
-        )
-        self.assertFalse(wal_transfer.is_only_in_archive(self.wal, segment(5), ""))

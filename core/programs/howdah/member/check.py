@@ -18,6 +18,7 @@ from howdah.member.evidence import Evidence, Fault
 from howdah.member.fence import WATCH_PERIOD, Fence
 from howdah.member.final_wal import PrimaryWatch
 from howdah.member.losses import LossWatch
+from howdah.member.lost_leader import awaits_archive, needed_position, set_needed_position
 from howdah.member.probes import ActivityProbe, postmaster_pid, probe_disks, probe_period, probe_server
 from howdah.member.processes import log, read, replace_file
 from howdah.member.rejoin_watch import LoginWatch, SlotWatch
@@ -99,7 +100,6 @@ class MemberCheck:
         self.logins, self.slots = LoginWatch(settings), SlotWatch(settings, self.activity)
         self.backups, self.repositories = BackupResultWatch(settings), RepositoryWatch(settings.cluster, settings.data)
         self.wal_command_fails = False
-        self.lost_leader = int(read(settings.state_directory + "/lost-leader") or 0)
 
     def probe_disks(self) -> None:
         probe_disks(self.settings, self.evidence.disk)
@@ -114,17 +114,16 @@ class MemberCheck:
         """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic
         failover.
         """
-        position = 0
+        noted, position = needed_position(self.settings.cluster), 0
         try:
             if postmaster_pid(self.settings) and not self.activity.is_in_cluster():
                 cluster = self.fence.cluster()
                 if cluster.leader in ("", self.settings.member):  # with the lock, Patroni overwrites the position
-                    position = max(self.lost_leader, cluster.lowest_eligible_lsn())
+                    position = max(noted, cluster.lowest_eligible_lsn())
         except ConnectionError:
             return
-        if position != self.lost_leader:
-            replace_file(self.settings.state_directory + "/lost-leader", str(position))
-        self.lost_leader = position
+        if position != noted:
+            set_needed_position(self.settings.cluster, position)
 
     def test_wal_command(self) -> None:
         """An update of Python or Patroni can break it, which would otherwise show only at the next failover."""
@@ -156,6 +155,7 @@ class MemberCheck:
             "disconnected": self.shutdown.last,
             "backlog": self.backlog.report,
             "wal_command_fails": self.wal_command_fails,
+            "awaits_archive": awaits_archive(self.settings.cluster),
             "start_failures": self.start.reports(),
             "logins": self.logins.report(),
             "missing_slots": self.slots.report(),

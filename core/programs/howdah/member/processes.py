@@ -37,6 +37,18 @@ def replace_file(path: str, text: str, durable: bool = False) -> None:
     os.rename(path + ".new", path)
 
 
+def age(path: str) -> float:
+    try:
+        return abs(time.time() - os.path.getmtime(path))
+    except OSError:
+        return float("inf")
+
+
+def state_directory(stanza: str) -> str:
+    """Of the member check."""
+    return "%s/member_check_%s" % (os.environ.get("HOWDAH_RUN", "/run"), stanza)
+
+
 class Process:
     def __init__(self, pid: int) -> None:
         head, _, tail = read("/proc/%d/stat" % pid).rpartition(") ")

@@ -8,7 +8,7 @@ import time
 from contextlib import suppress
 from typing import List, Set
 
-from howdah.member.processes import read, replace_file
+from howdah.member.processes import read, replace_file, state_directory
 
 NUMBERS = (1, 2)
 PROBE_SECONDS = 5
@@ -22,7 +22,7 @@ def read_config() -> str:
 
 def separate_directory(stanza: str) -> str:
     """wal_command.sh knows it too."""
-    return "%s/member_check_%s/separate" % (os.environ.get("HOWDAH_RUN", "/run"), stanza)
+    return state_directory(stanza) + "/separate"
 
 
 def is_separate(stanza: str) -> bool:

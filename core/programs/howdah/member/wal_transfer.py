@@ -15,7 +15,8 @@ from contextlib import suppress
 from typing import List, Optional
 
 from howdah.member.backlog import keep_unarchived, restore_kept
-from howdah.member.processes import SERVER_NAMES, Process, log, processes, read, replace_file, server_is
+from howdah.member.lost_leader import must_await
+from howdah.member.processes import SERVER_NAMES, Process, age, log, processes, read, replace_file, server_is
 from howdah.member.requeue import REQUEUED, hold_received, requeue_received
 from howdah.member.single_repository import NUMBERS, SingleRepository, is_separate, separate_directory
 from howdah.member.wal_directory import Wal, copy
@@ -73,13 +74,6 @@ class Transfer:
         return time.monotonic() - self.progressed >= STALL_SECONDS and not is_runnable
 
 
-def age(path: str) -> float:
-    try:
-        return abs(time.time() - os.path.getmtime(path))
-    except OSError:
-        return float("inf")
-
-
 def download(wal: Wal, name: str, staged: str) -> None:
     """Runs in a process that can outlive the restore_command, so that even a very slow repository delivers the file to
     a later call.
@@ -116,16 +110,6 @@ def start_download(wal: Wal, name: str, staged: str) -> None:
         os._exit(0)
 
 
-def is_only_in_archive(wal: Wal, name: str, position: str) -> bool:
-    """A promotion without such a segment would lose its commits. `position` is from MemberCheck.note_lost_leader()."""
-    return bool(
-        position
-        and SEGMENT.match(name)
-        and wal.end_of(name) <= int(position)
-        and not any(has_same_position(status, name) for status in os.listdir(wal.status("")))
-    )
-
-
 def await_download(wal: Wal, name: str, staged: str) -> Optional[int]:
     """pgBackRest's exit code, or None if the repository is unavailable. One download runs at a time, and holds the
     lock.
@@ -143,7 +127,7 @@ def await_download(wal: Wal, name: str, staged: str) -> Optional[int]:
                 os.unlink(staged + ".status")
                 return int(status) if status in ("0", str(NOT_FOUND)) else None
             is_down = read(state) == "stalled" if is_busy else read(state) == "failed" and age(state) < ERROR_SECONDS
-            if is_down and not is_only_in_archive(wal, name, read("/run/member_check_%s/lost-leader" % wal.stanza)):
+            if is_down and not must_await(wal, name):
                 return None
             if not is_busy:
                 if has_started:

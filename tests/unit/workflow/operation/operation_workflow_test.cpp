@@ -194,6 +194,22 @@ TEST_F(Operations, AFailoverThatTheLockHolderDropsEndsAtOnceWithTheWayOut)
     EXPECT_THAT(error.hint.toStdString(), HasSubstr("howdahctl stop PROJECT pg1 patroni"));
 }
 
+TEST_F(Operations, AFailoverEndsTheWaitForTheRepositoryOnlyOfACandidateThatReportsIt)
+{
+    ClusterFacts facts = factsOf({.leader = {}});
+    facts["pg2"].clock = 1'000'000;
+    facts["pg2"].files[MemberCheckNames{"demo"}.stateFile()].content =
+        Secret(QByteArray(R"({"time": 1000, "faults": [], "awaits_archive": true})"));
+    const auto stepsFor = [&](const QString &candidate) {
+        QStringList ids;
+        for (const Step &step : OperationWorkflow(Failover{candidate}).plan({project, {}, facts, {}, {}}).steps)
+            ids << step.id;
+        return ids.join(' ').toStdString();
+    };
+    EXPECT_EQ(stepsFor("pg2"), "pg2/archive pg2/failover");
+    EXPECT_EQ(stepsFor("pg3"), "pg3/failover");
+}
+
 TEST_F(Operations, AFailoverDoesNotContactAHostThatWasUnreachableInTheReview)
 {
     show({{.leader = {}}});
