@@ -53,6 +53,19 @@ QString stalledLeaderAdvice(const Project &project, const QString &leader, const
                      .arg(leader);
 }
 
+Alert awaitedArchiveAlert(const QString &member)
+{
+    Alert alert = alertOn(
+        member, AlertKind::PromotionStalled, AlertLevel::Problem,
+        AlertText::tr("%1 holds the leader lock, but its promotion has not finished.").arg(member),
+        AlertText::tr("%1 lacks WAL of the former leader, and cannot read the backup repository").arg(member),
+        withCommand(AlertText::tr("Restore the connection to the repository; only if that is impossible, fail over and "
+                                  "lose the commits that the new leader lacks."),
+                    taskCommand(TaskId::Failover, "PROJECT %1", member)));
+    alert.component = FailedPart::Repository;
+    return alert;
+}
+
 /// Only the first fault is reported: a disk that hangs causes the others.
 Alert stallAlert(const AlertInput &input, const QString &member, const MemberReport &report)
 {
@@ -62,6 +75,8 @@ Alert stallAlert(const AlertInput &input, const QString &member, const MemberRep
         stall.component = faultComponent(fault);
         return stall;
     };
+    if (fault.kind == u"promotion" && report.awaitsArchive)
+        return awaitedArchiveAlert(member);
     if (fault.kind == u"promotion")
         return alert(
             AlertKind::PromotionStalled, AlertText::tr("%1 holds the leader lock, but its promotion has not finished."),

@@ -136,6 +136,11 @@ case_restart-without-repository() {
     run restart "$primary" --yes
     writes_resume 30
 }
+# KIND: of an alert
+blames_repository() {
+    { ctl status -o json || true; } | json "any(g['component'] == 'repository' and j['alerts'][g['alerts'][0]]['kind'] == '$1'
+        for g in j['alert_groups']) or sys.exit(str(j['alert_groups']))"
+}
 # MEMBER: becomes the only running member. It lacks WAL that only the archive has, and the repository does not respond.
 strand_member() {
     local lagging=$1 other
@@ -153,11 +158,7 @@ strand_member() {
     done
     cut_off s3
     as_root "$lagging" systemctl start "patroni_$cluster"
-    is_waiting() {
-        { ctl status -o json || true; } | json "any(g['component'] == 'repository' and j['alerts'][g['alerts'][0]]['kind'] == 'no-leader'
-            for g in j['alert_groups']) or sys.exit(str(j['alert_groups']))"
-    }
-    await 90 "status reports that $lagging waits for the repository" is_waiting
+    await 90 "status reports that $lagging waits for the repository" blames_repository no-leader
 }
 # The only member that runs is far behind, and must wait for the repository instead of losing archived commits.
 case_wal-only-in-archive() {
@@ -174,20 +175,26 @@ case_promotion-awaits-archive() {
     lagging=$(a_replica)
     strand_member "$lagging"
     patronictl_on "$lagging" failover --candidate "$lagging" --force
-    await 60 "status reports the promotion" has_alert promotion-stalled "$lagging"
+    await 60 "status reports the promotion" blames_repository promotion-stalled
     "$lab" heal s3 2>/dev/null
     ledger_rows 1 >"$work/ledger.acknowledged"
     await 180 "$lagging accepts writes" superuser "$lagging" app 'select txid_current()'
     members_have_ledger "$lagging"
 }
+# [by-hand]: patronictl has already started the promotion.
 case_archived-wal-is-given-up() {
     local lagging
     lagging=$(a_replica)
     strand_member "$lagging"
+    if [[ -n ${1:-} ]]; then
+        patronictl_on "$lagging" failover --candidate "$lagging" --force
+        await 60 "status reports the promotion" blames_repository promotion-stalled
+    fi
     allow_lost "acknowledged > $started - 5"
     run failover --candidate "$lagging" --confirm "$cluster"
     await 30 "$lagging accepts writes without the repository" superuser "$lagging" app 'select txid_current()'
 }
+case_stalled-promotion-is-released() { case_archived-wal-is-given-up by-hand; }
 # A timeline that only the repository knows, as after a restore that was undone.
 case_timeline-not-reused() {
     local own history

@@ -57,6 +57,15 @@ TEST_F(StallAlerts, AFailedDiskIsNamedInsteadOfTheStateThatItCauses)
     EXPECT_TRUE(cluster_.alert(AlertKind::DiskFailed).value().what.contains("/data1"));
 }
 
+TEST_F(StallAlerts, APromotionThatWaitsForTheRepositoryOffersAFailover)
+{
+    report("pg2", R"({"faults": [{"kind": "promotion"}], "awaits_archive": true})");
+    const Alert alert = cluster_.alert(AlertKind::PromotionStalled).value_or(Alert());
+    EXPECT_EQ(alert.component, FailedPart::Repository);
+    ASSERT_EQ(alert.next.tasks.size(), 1U);
+    EXPECT_EQ(alert.next.tasks.front().id, TaskId::Failover);
+}
+
 TEST_F(StallAlerts, OfOtherMembers)
 {
     report("pg2", R"({"faults": [{"kind": "promotion"}]})");
