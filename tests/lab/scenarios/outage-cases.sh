@@ -303,6 +303,7 @@ case_patroni-hangs() {
 }
 # Patroni then removes the recovery settings with which a promoted leader was started.
 case_patroni-dies() {
+    await 120 "every member can use the logical slots" has_usable_slots
     run switchover --yes
     primary=$(leader)
     local host
