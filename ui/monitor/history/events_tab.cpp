@@ -51,9 +51,9 @@ QTreeWidgetItem *itemOf(const ClusterEvent &event, const QString &category, bool
     auto *item =
         new QTreeWidgetItem({isEstimate ? EventsTab::tr("%1 (estimated)").arg(time) : time, category, event.text});
     item->setData(EventTextColumn, SubTextRole, event.detail);
-    item->setToolTip(EventTextColumn,
-                     Qt::convertFromPlainText(QStringLiteral("%1\n%2").arg(event.text, event.detail).trimmed(),
-                                              Qt::WhiteSpaceNormal));
+    const QString lines = QStringLiteral("%1\n%2").arg(event.text, event.detail).trimmed();
+    item->setData(EventTextColumn, Qt::AccessibleTextRole, lines);
+    item->setToolTip(EventTextColumn, Qt::convertFromPlainText(lines, Qt::WhiteSpaceNormal));
     if (event.bad)
         item->setData(EventTextColumn, StateRole, QVariant::fromValue(State::Problem));
     return item;
