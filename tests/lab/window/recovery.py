@@ -20,7 +20,7 @@ def recover(person, board, work):
     person.await_step("Start Patroni on", 40)
     person.picture(work / "recovery.png")
     said = board.carry_out("Recover")
-    if ": done after " not in said:
+    if not said.startswith("Done: "):
         raise Lost(f"the recovery ended with \"{said}\"")
     members = ("pg1", "pg2", "pg3")
     board.await_that("somebody leads", lambda: board.leader(members) != "", 60)
