@@ -26,6 +26,7 @@ def add(person, picture, cluster, peer, reopen):
 
     reopen(peer)
     person.write("Address of pg1-b", next(host["address"] for host in lab["hosts"] if host["name"] == "pg2") + "\n")
+    person.tick("Connectivity")
     person.await_text(f"pg1-b to Site {cluster}: OK", 90)
     picture("hosts")
     person.press("Next: Disks")
