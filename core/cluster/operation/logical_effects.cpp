@@ -42,20 +42,23 @@ QStringList withholdingEffect(const LogicalReplication &logical)
                             "consumers stop instead of skipping rows: %1."));
 }
 
-QStringList unusableCopyEffects(const LogicalReplication &logical)
+QStringList unusableCopyEffects(const LogicalReplication &logical, const QString &candidate)
 {
     QStringList effects;
-    for (const auto &[replica, names] : logical.unusableCopies.asKeyValueRange())
+    for (const auto &[replica, names] : logical.unusableCopies.asKeyValueRange()) {
+        if (!candidate.isEmpty() && replica != candidate)
+            continue;
         effects << Words::tr(
                        "%1 is not known to have a usable copy of these slots: %2. If it is promoted, their consumers "
                        "must be resynchronized. To avoid that, let them catch up first.")
                        .arg(replica, names.join(QStringLiteral(", ")));
+    }
     return effects;
 }
 
 } // namespace
 
-QStringList logicalEffectsOfSwitchover(const ClusterStatus &status)
+QStringList logicalEffectsOfSwitchover(const ClusterStatus &status, const QString &candidate)
 {
     const LogicalReplication &logical = status.logical;
     return naming(memberOf(status, status.leader)->ownSlots,
@@ -64,7 +67,7 @@ QStringList logicalEffectsOfSwitchover(const ClusterStatus &status)
            + naming(slotNames(logical.declared),
                     Words::tr("These logical replication slots move to the new leader: %1. Their consumers must "
                               "reconnect, and may be sent recent changes again."))
-           + unusableCopyEffects(logical) + publicationEffect(logical)
+           + unusableCopyEffects(logical, candidate) + publicationEffect(logical)
            + naming(subscriptionNames(logical),
                     Words::tr("These subscriptions continue on the new leader: %1. Their publishers must accept "
                               "connections from it."));
@@ -92,14 +95,14 @@ std::optional<Error> refusalOfAnyPromotion(const ClusterStatus &status)
                    Words::tr("Let the slot’s consumer catch up. Patroni then copies the slot to the replica again."));
 }
 
-QStringList logicalEffectsOfFailover(const LogicalReplication &logical)
+QStringList logicalEffectsOfFailover(const LogicalReplication &logical, const QString &candidate)
 {
     return naming(undeclaredSlots(logical), Words::tr("These logical replication slots are lost: %1. Resynchronize "
                                                       "their consumers."))
            + naming(slotNames(logical.declared),
                     Words::tr("The consumers of these logical replication slots may have received commits that are "
                               "lost, and can then skip new rows: %1. Compare their data, or resynchronize them."))
-           + unusableCopyEffects(logical) + publicationEffect(logical)
+           + unusableCopyEffects(logical, candidate) + publicationEffect(logical)
            + naming(subscriptionNames(logical),
                     Words::tr("These subscriptions can lose rows, because their publishers do not send confirmed "
                               "changes again: %1. Compare their tables with the publishers, or resynchronize them."));

@@ -7,8 +7,9 @@ namespace howdah {
 
 // For previews: what an operation does to slots, publications and subscriptions, with the remedy. A sentence or two each. Pure.
 
-[[nodiscard]] QStringList logicalEffectsOfSwitchover(const ClusterStatus &status);
-[[nodiscard]] QStringList logicalEffectsOfFailover(const LogicalReplication &logical);
+/// For both, an empty candidate means that Patroni chooses one.
+[[nodiscard]] QStringList logicalEffectsOfSwitchover(const ClusterStatus &status, const QString &candidate);
+[[nodiscard]] QStringList logicalEffectsOfFailover(const LogicalReplication &logical, const QString &candidate);
 /// Of a restore or a rollback.
 [[nodiscard]] QStringList logicalEffectsOfRestore(const LogicalReplication &logical);
 [[nodiscard]] QStringList logicalEffectsOfUpgrade(const LogicalReplication &logical, bool keepsSlots);

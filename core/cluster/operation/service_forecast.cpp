@@ -57,7 +57,7 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
     if (next.empty() || !next.front().can)
         return;
     f.downtime = Words::tr("Writes stop for a few seconds, until %1 is promoted").arg(next.front().member);
-    f.warn(logicalEffectsOfSwitchover(status));
+    f.warn(logicalEffectsOfSwitchover(status, {}));
     if (std::vector<Loss> losses = slotsLostByPromotion({}, status); !losses.empty()) {
         f.peril = {status.cluster, std::move(losses)};
         f.danger = 3;

@@ -126,13 +126,13 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         << Words::tr("%1 rejoins as a replica automatically.").arg(status.leader)
         << (hasPooler(project) ? Words::tr("Connections to the leader that bypass the pooler are closed.")
                                : Words::tr("Open connections to the leader are closed."));
-    f.warn(logicalEffectsOfSwitchover(status));
+    const QString chosen = isOpen ? QString() : to;
+    f.warn(logicalEffectsOfSwitchover(status, chosen));
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
     f.downtime = Words::tr("Writes stop for about 2 to %1 s, or longer under heavy load")
                      .arg(std::max(3, status.patroni.loopWait));
-    const QString chosen = isOpen ? QString() : to;
     addPromotionEffects(f, chosen, status);
     if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {
         f.peril = {project.cluster, std::move(losses)};

@@ -77,6 +77,26 @@ TEST(LogicalAlerts, AReplicaNeedsAUsableCopyOfEachDeclaredSlot)
     EXPECT_EQ(losses({"pg3"}), 1U);
 }
 
+TEST(LogicalEffects, APromotionWarnsOnlyOfTheCandidatesCopies)
+{
+    LiveCluster cluster;
+    configure(cluster, releasingPatch({{"cdc", "app"}}));
+    cluster.facts["pg1"].live->risks.replicationSlots = {{.name = "cdc", .active = true}};
+    cluster.facts["pg3"].live->risks.replicationSlots = {{.name = "cdc"}};
+    ClusterStatus status = cluster.status();
+    const auto warnsOfPg2 = [&](const Operation &operation) {
+        const OperationForecast seen = forecast(operation, cluster.project, status);
+        EXPECT_FALSE(seen.refused);
+        return !seen.effects.filter("pg2").filter("cdc").isEmpty();
+    };
+    EXPECT_TRUE(warnsOfPg2(Switchover{"pg2"}));
+    EXPECT_FALSE(warnsOfPg2(Switchover{"pg3"}));
+    EXPECT_TRUE(warnsOfPg2(Switchover{{}, QDateTime::currentDateTimeUtc().addDays(1)}));
+    status.leader.clear();
+    EXPECT_TRUE(warnsOfPg2(Failover{"pg2"}));
+    EXPECT_FALSE(warnsOfPg2(Failover{"pg3"}));
+}
+
 TEST(LogicalAlerts, TheProjectSetsTheThresholdOfAnInactiveSlot)
 {
     LiveCluster cluster;
@@ -93,7 +113,7 @@ TEST(LogicalEffects, AFailoverARestoreAndACloneNameEveryObject)
                                      .publications = {"app.sales"},
                                      .subscriptions = {{.name = "feed", .database = "shop"}}};
     for (const QStringList &effects :
-         {logicalEffectsOfFailover(logical), logicalEffectsOfRestore(logical), logicalEffectsOfClone(logical)}) {
+         {logicalEffectsOfFailover(logical, {}), logicalEffectsOfRestore(logical), logicalEffectsOfClone(logical)}) {
         for (const char *name : {"adhoc", "cdc", "app.sales", "shop.feed"})
             EXPECT_TRUE(effects.join(' ').contains(name)) << name;
     }
