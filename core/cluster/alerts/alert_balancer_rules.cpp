@@ -143,7 +143,7 @@ void addOutOfRotation(const AlertSight &sight, const BalancerStatus &balancer, s
                         .arg(member.name));
         // Patroni answers 503 for a replica that lags too much, and the lag may have dropped since.
         if (const qint64 limit = sight.input.project.haproxy.maximumReplicaLag;
-            limit > 0 && server->check == QLatin1String("L7STS/503")) {
+            limit > 0 && isReportedNotReady(server->check)) {
             alert.cause =
                 AlertText::tr("its replay lag exceeded haproxy.maximum_replica_lag (%1)").arg(bytesText(limit));
             alert.next = AlertText::tr("Check the load and the long-running queries on %1; it gets clients again when "

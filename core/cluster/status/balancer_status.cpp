@@ -128,10 +128,15 @@ QStringList virtualIpHolders(const std::vector<BalancerStatus> &balancers)
     return hosts;
 }
 
+bool isReportedNotReady(const QString &check)
+{
+    return check == QLatin1String("L7STS/503") || check == QLatin1String("L7STS/0");
+}
+
 QString healthCheckText(const QString &check)
 {
     const QString code = check.section(QLatin1Char('/'), 0, 0);
-    if (check == QLatin1String("L7STS/503"))
+    if (isReportedNotReady(check))
         return ClusterText::tr("Patroni reports not ready");
     if (code == QLatin1String("L7STS") || code == QLatin1String("L7RSP"))
         return ClusterText::tr("Patroni returns an error");

@@ -66,6 +66,9 @@ struct BalancerStatus {
 /// The load balancers that are known to have the virtual IP.
 [[nodiscard]] QStringList virtualIpHolders(const std::vector<BalancerStatus> &balancers);
 
+/// Whether Patroni answered the health check with 503. HAProxy reports the status as 0 while the next check is in progress.
+[[nodiscard]] bool isReportedNotReady(const QString &check);
+
 /// Describes a failed HAProxy health check such as "L7STS/503". An unknown code is returned unchanged.
 [[nodiscard]] QString healthCheckText(const QString &check);
 

@@ -44,6 +44,24 @@ TEST(FailoverAlerts, AReplicaThatLagsIsNotBlamedOnTheNetwork)
               "its replay lag exceeded haproxy.maximum_replica_lag (1 MiB)");
 }
 
+TEST(FailoverAlerts, AHealthCheckInProgressDoesNotChangeTheCause)
+{
+    LiveCluster cluster;
+    cluster.project.haproxy.maximumReplicaLag = 1 << 20;
+    takeReplicasOut(cluster);
+    const Alert before = cluster.alert(AlertKind::OutOfRotation).value_or(Alert());
+    ASSERT_FALSE(before.cause.isEmpty());
+    std::vector<ProxyFact> proxies = cluster.facts["lb1"].proxies.value_or(std::vector<ProxyFact>());
+    for (ProxyFact &fact : proxies)
+        fact.check.replace("/503", "/0");
+    cluster.facts["lb1"].proxies = proxies;
+    const Alert during = cluster.alert(AlertKind::OutOfRotation).value_or(Alert());
+    EXPECT_EQ(during.cause, before.cause);
+    EXPECT_EQ(during.next, before.next);
+    EXPECT_EQ(healthCheckText("L7STS/0"), healthCheckText("L7STS/503"));
+    EXPECT_NE(healthCheckText("L7STS/500"), healthCheckText("L7STS/503"));
+}
+
 TEST(FailoverAlerts, FailsafeModeAndQuorumStandbysAreKnownWithoutEtcd)
 {
     LiveCluster cluster;
