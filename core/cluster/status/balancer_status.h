@@ -66,7 +66,8 @@ struct BalancerStatus {
 /// The load balancers that are known to have the virtual IP.
 [[nodiscard]] QStringList virtualIpHolders(const std::vector<BalancerStatus> &balancers);
 
-/// Whether Patroni answered the health check with 503. HAProxy reports the status as 0 while the next check is in progress.
+/// Whether Patroni answered the health check with 503. While the next check is in progress, HAProxy keeps only the fact
+/// that the HTTP status was wrong, and reports it as 0. That is taken for 503, which is how Patroni fails a health check.
 [[nodiscard]] bool isReportedNotReady(const QString &check);
 
 /// Describes a failed HAProxy health check such as "L7STS/503". An unknown code is returned unchanged.
