@@ -42,11 +42,17 @@ QStringList withholdingEffect(const LogicalReplication &logical)
                             "consumers stop instead of skipping rows: %1."));
 }
 
-QStringList unusableCopyEffects(const LogicalReplication &logical, const QString &candidate)
+bool mayBePromoted(const QString &replica, const QString &candidate, const ClusterStatus &status)
+{
+    const MemberStatus *member = memberOf(status, replica);
+    return candidate.isEmpty() ? member != nullptr && !member->noFailover : replica == candidate;
+}
+
+QStringList unusableCopyEffects(const ClusterStatus &status, const QString &candidate)
 {
     QStringList effects;
-    for (const auto &[replica, names] : logical.unusableCopies.asKeyValueRange()) {
-        if (!candidate.isEmpty() && replica != candidate)
+    for (const auto &[replica, names] : status.logical.unusableCopies.asKeyValueRange()) {
+        if (!mayBePromoted(replica, candidate, status))
             continue;
         effects << Words::tr(
                        "%1 is not known to have a usable copy of these slots: %2. If it is promoted, their consumers "
@@ -67,7 +73,7 @@ QStringList logicalEffectsOfSwitchover(const ClusterStatus &status, const QStrin
            + naming(slotNames(logical.declared),
                     Words::tr("These logical replication slots move to the new leader: %1. Their consumers must "
                               "reconnect, and may be sent recent changes again."))
-           + unusableCopyEffects(logical, candidate) + publicationEffect(logical)
+           + unusableCopyEffects(status, candidate) + publicationEffect(logical)
            + naming(subscriptionNames(logical),
                     Words::tr("These subscriptions continue on the new leader: %1. Their publishers must accept "
                               "connections from it."));
@@ -77,8 +83,7 @@ std::vector<Loss> slotsLostByPromotion(const QString &candidate, const ClusterSt
 {
     std::vector<Loss> losses;
     for (const auto &[replica, names] : status.logical.unusableCopies.asKeyValueRange()) {
-        const MemberStatus *member = memberOf(status, replica);
-        if (candidate.isEmpty() ? member != nullptr && !member->noFailover : replica == candidate)
+        if (mayBePromoted(replica, candidate, status))
             losses.push_back({Words::tr("the position of replication slot %1, if %2 is promoted")
                                   .arg(names.join(QStringLiteral(", ")), replica),
                               {Words::tr("its consumer must then be resynchronized")}});
@@ -95,14 +100,15 @@ std::optional<Error> refusalOfAnyPromotion(const ClusterStatus &status)
                    Words::tr("Let the slot’s consumer catch up. Patroni then copies the slot to the replica again."));
 }
 
-QStringList logicalEffectsOfFailover(const LogicalReplication &logical, const QString &candidate)
+QStringList logicalEffectsOfFailover(const ClusterStatus &status, const QString &candidate)
 {
+    const LogicalReplication &logical = status.logical;
     return naming(undeclaredSlots(logical), Words::tr("These logical replication slots are lost: %1. Resynchronize "
                                                       "their consumers."))
            + naming(slotNames(logical.declared),
                     Words::tr("The consumers of these logical replication slots may have received commits that are "
                               "lost, and can then skip new rows: %1. Compare their data, or resynchronize them."))
-           + unusableCopyEffects(logical, candidate) + publicationEffect(logical)
+           + unusableCopyEffects(status, candidate) + publicationEffect(logical)
            + naming(subscriptionNames(logical),
                     Words::tr("These subscriptions can lose rows, because their publishers do not send confirmed "
                               "changes again: %1. Compare their tables with the publishers, or resynchronize them."));

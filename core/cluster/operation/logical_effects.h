@@ -9,7 +9,7 @@ namespace howdah {
 
 /// For both, an empty candidate means that Patroni chooses one.
 [[nodiscard]] QStringList logicalEffectsOfSwitchover(const ClusterStatus &status, const QString &candidate);
-[[nodiscard]] QStringList logicalEffectsOfFailover(const LogicalReplication &logical, const QString &candidate);
+[[nodiscard]] QStringList logicalEffectsOfFailover(const ClusterStatus &status, const QString &candidate);
 /// Of a restore or a rollback.
 [[nodiscard]] QStringList logicalEffectsOfRestore(const LogicalReplication &logical);
 [[nodiscard]] QStringList logicalEffectsOfUpgrade(const LogicalReplication &logical, bool keepsSlots);

@@ -104,7 +104,7 @@ OperationForecast forecastOf(const Failover &operation, const Project &project, 
                          "soon, wait for it.")
                    .arg(candidate->name));
     addAbsent(f, candidate->name, status);
-    f.warn(logicalEffectsOfFailover(status.logical, candidate->name));
+    f.warn(logicalEffectsOfFailover(status, candidate->name));
     addUnloggedTables(f, status);
     return f;
 }

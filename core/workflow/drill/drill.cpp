@@ -252,7 +252,7 @@ OperationForecast drillForecast(const Drill &drill, const Snapshot &snapshot, co
     if (needsMoreSynchronousStandbys(status))
         forecast.effects << WorkflowText::tr("For that switchover, synchronous_node_count is raised temporarily, so "
                                              "commits wait for every replica.");
-    forecast.warn(drill.isCrash ? logicalEffectsOfFailover(status.logical, {})
+    forecast.warn(drill.isCrash ? logicalEffectsOfFailover(status, {})
                                 : logicalEffectsOfSwitchover(status, drill.candidate));
     addPromotionEffects(forecast, drill.isCrash ? QString() : drill.candidate, status);
     return forecast;

@@ -92,6 +92,8 @@ TEST(LogicalEffects, APromotionWarnsOnlyOfTheCandidatesCopies)
     EXPECT_TRUE(warnsOfPg2(Switchover{"pg2"}));
     EXPECT_FALSE(warnsOfPg2(Switchover{"pg3"}));
     EXPECT_TRUE(warnsOfPg2(Switchover{{}, QDateTime::currentDateTimeUtc().addDays(1)}));
+    status.members[1].noFailover = true;
+    EXPECT_FALSE(warnsOfPg2(Switchover{{}, QDateTime::currentDateTimeUtc().addDays(1)}));
     status.leader.clear();
     EXPECT_TRUE(warnsOfPg2(Failover{"pg2"}));
     EXPECT_FALSE(warnsOfPg2(Failover{"pg3"}));
@@ -112,8 +114,10 @@ TEST(LogicalEffects, AFailoverARestoreAndACloneNameEveryObject)
                                      .declared = {{"cdc", "app"}},
                                      .publications = {"app.sales"},
                                      .subscriptions = {{.name = "feed", .database = "shop"}}};
+    ClusterStatus status;
+    status.logical = logical;
     for (const QStringList &effects :
-         {logicalEffectsOfFailover(logical, {}), logicalEffectsOfRestore(logical), logicalEffectsOfClone(logical)}) {
+         {logicalEffectsOfFailover(status, {}), logicalEffectsOfRestore(logical), logicalEffectsOfClone(logical)}) {
         for (const char *name : {"adhoc", "cdc", "app.sales", "shop.feed"})
             EXPECT_TRUE(effects.join(' ').contains(name)) << name;
     }
