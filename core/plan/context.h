@@ -7,6 +7,7 @@
 #include "core/platform/platform.h"
 #include "core/project/cluster_paths.h"
 #include "core/project/network_address.h"
+#include "core/record/cluster_record.h"
 
 namespace howdah {
 
@@ -20,7 +21,8 @@ struct PlanContext {
     bool initialized = false; ///< some member holds the data of this cluster, and not only of a try to make it
     const Host *leader =
         nullptr; ///< the running leader; else who becomes it at the bootstrap; null without PostgreSQL hosts
-    mutable std::optional<QStringList> managed{}; ///< the cache of managedEntries(), which parses every member's record
+    /// The newest deployment record on the hosts. learnContext() upgrades it, so it always has `managed`.
+    std::optional<ClusterRecord> record{};
 
     [[nodiscard]] const HostFacts &factsOf(const Host &host) const;
     [[nodiscard]] const Platform &platformOf(const Host &host) const;

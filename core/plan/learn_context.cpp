@@ -3,6 +3,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/record_upgrade.h"
 
 #include <algorithm>
 #include <tuple>
@@ -98,6 +99,9 @@ std::optional<PlanContext> learnContext(const Project &project, const ClusterFac
 
     context.leader = findLeader(context);
     context.initialized = isInitialized(context);
+    context.record = recordIn(facts, project.cluster).record;
+    if (context.record && !context.record->managed)
+        context.record->managed = inferManagedEntries(context, *context.record);
     return context;
 }
 

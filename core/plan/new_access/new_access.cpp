@@ -7,10 +7,8 @@
 #include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/project/access/users.h"
 #include "core/project/availability/pooler.h"
-#include "core/project/hba_line.h"
 #include "core/project/network_address.h"
 #include "core/project/site/peer_site.h"
-#include "core/record/cluster_record.h"
 
 #include <algorithm>
 
@@ -26,23 +24,6 @@ QStringList hostNetworks(const std::vector<const Host *> &hosts, const ClusterFa
             networks << cidrText(parseNetworkOrAddress(source).value_or(IpNetwork()));
     }
     return networks;
-}
-
-/// Earlier releases wrote the name of a host where its addresses stand now.
-QStringList withHostAddresses(const QStringList &rules, const PlanContext &context)
-{
-    QStringList resolved;
-    for (const QString &rule : rules) {
-        const HbaLine line = parseHbaLine(rule).value_or(HbaLine());
-        const auto host = std::ranges::find(context.project.hosts, line.address, &Host::memberAddress);
-        const QStringList networks =
-            host == context.project.hosts.end() ? QStringList() : hostNetworks({&*host}, context.facts);
-        for (const QString &network : networks)
-            resolved << QStringList{line.type, line.database, line.user, network, line.method}.join(u' ');
-        if (networks.isEmpty())
-            resolved << rule;
-    }
-    return resolved;
 }
 
 QStringList membershipsIn(const AccessItems &items)
@@ -114,13 +95,13 @@ PolicyChange policyChange(const PlanContext &context)
     PolicyChange change{{}, loginPolicy(context.project, context.facts, after), {}};
     if (!context.initialized)
         return change;
-    if (const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record)
-        change.recorded = loginPolicy(record->project, context.facts, before);
+    if (context.record)
+        change.recorded = loginPolicy(context.record->project, context.facts, before);
     change.present = change.recorded.value_or(change.wanted);
     change.present.rights = before;
-    const QJsonObject config = presentConfig(context).value_or(QJsonObject());
-    if (const QStringList rules = config[u"postgresql"][u"pg_hba"].toVariant().toStringList(); !rules.isEmpty())
-        change.present.rules = withHostAddresses(rules, context);
+    if (const QStringList rules = presentRules(context, presentConfig(context).value_or(QJsonObject()));
+        !rules.isEmpty())
+        change.present.rules = rules;
     if (!change.recorded) // each client network has a rule
         change.present.clientNetworks.removeIf(
             [&](const QString &network) { return change.present.rules.filter(u' ' + network + u' ').isEmpty(); });

@@ -88,11 +88,9 @@ void refuseStaleFiles(const PlanContext &context, PlanBuilder &plan)
     // `check` also runs without secrets.
     if (!context.initialized || context.inputs.secrets.isEmpty())
         return;
-    if (const int overwritten = context.inputs.origin.overwriteUpTo; overwritten > 0) {
-        const FoundRecord found = recordIn(context.facts, context.project.cluster);
-        if (!found.record || found.record->latest().number <= overwritten)
-            return;
-    }
+    const int overwritten = context.inputs.origin.overwriteUpTo;
+    if (overwritten > 0 && (!context.record || context.record->latest().number <= overwritten))
+        return;
     if (const std::optional<Error> refusal = staleFiles(context.project, context.facts, context.inputs))
         plan.refuse(*refusal);
 }

@@ -12,7 +12,6 @@
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/layout/restore_test_names.h"
-#include "core/record/cluster_record.h"
 
 #include <algorithm>
 
@@ -272,7 +271,7 @@ QStringList passwordReductions(const PlanContext &context, const Plan &plan)
 /// A first deployment creates the databases before it sets up their access. If it was interrupted in between, nobody loses any.
 QStringList userReductions(const PlanContext &context)
 {
-    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    const std::optional<ClusterRecord> &record = context.record;
     const PostgresFacts *server = context.factsOf(*context.leader).postgres.found();
     const bool isFirst =
         record && std::ranges::none_of(record->revisions, &Revision::finished) && !isAdopted(context.project);
@@ -298,8 +297,7 @@ std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan
                                          + parameterReductions(context, config) + watchdogReductions(context)
                                          + redundancyReductions(context));
     add(Reduction::Kind::Retention, backupReductions(context));
-    QStringList access = ruleReductions(
-        context, config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toVariant().toStringList());
+    QStringList access = ruleReductions(context, config);
     for (const QString &line : lostEndpointLines(context))
         access << line + QLatin1Char('.');
     add(Reduction::Kind::Access,

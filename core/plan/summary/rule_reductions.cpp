@@ -183,17 +183,13 @@ private:
 
 } // namespace
 
-QStringList ruleReductions(const PlanContext &context, const QStringList &presentRules)
+QStringList ruleReductions(const PlanContext &context, const QJsonObject &config)
 {
-    const HbaLines present = parsedRules(presentRules);
-    // The rules of members and of removed load balancers have their own lines. Earlier releases wrote the name of a host.
+    const HbaLines present = parsedRules(presentRules(context, config));
+    // The rules of members and of removed load balancers have their own lines.
     QStringList skipped;
     for (const RemovedBalancer &balancer : removedBalancers(context))
         skipped << balancer.address;
-    for (const Host &host : context.project.hosts) {
-        if (!parseIpAddress(host.memberAddress()))
-            skipped << host.memberAddress();
-    }
     for (const HbaLine &rule : present) {
         const std::optional<QHostAddress> address = parseIpAddress(singleAddressOf(rule));
         if (rule.database == u"replication" && rule.user == u"replicator" && address && !address->isLoopback())

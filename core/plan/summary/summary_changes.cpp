@@ -151,7 +151,7 @@ bool isAlreadyDescribed(const Step &step, const PlanSummary &summary)
 QStringList recordedChanges(const PlanContext &context)
 {
     static const QRegularExpression shown(QStringLiteral(R"(\A(backup|haproxy|pooler|monitoring|thresholds)\.)"));
-    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    const std::optional<ClusterRecord> &record = context.record;
     if (!record || !record->latest().finished)
         return {};
     std::vector<RecordedChange> changes =

@@ -1,7 +1,6 @@
 #include "core/plan/summary/summary_parts.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/monitoring/monitoring_names.h"
-#include "core/record/cluster_record.h"
 #include "core/resource/originals.h"
 
 #include <algorithm>
@@ -68,7 +67,7 @@ QStringList alertingReductions(const PlanContext &context)
     }
     if (!exportsMetrics(project) && anyHostHasUnit(context, names.nodeExporterUnit()))
         lines << SummaryText::tr("The hosts no longer export metrics.");
-    const std::optional<ClusterRecord> record = recordIn(context.facts, project.cluster).record;
+    const std::optional<ClusterRecord> &record = context.record;
     if (!record || !exportsMetrics(project))
         return lines;
     const MonitoringSettings &before = record->project.monitoring;

@@ -68,7 +68,7 @@ struct RemovedBalancer {
 [[nodiscard]] QStringList lostPoolerLines(const PlanContext &context);
 
 /// The clients that the present rules of pg_hba.conf allow and the new ones do not.
-[[nodiscard]] QStringList ruleReductions(const PlanContext &context, const QStringList &presentRules);
+[[nodiscard]] QStringList ruleReductions(const PlanContext &context, const QJsonObject &config);
 
 /// Compares what is in effect with the project. Empty for a new cluster.
 [[nodiscard]] std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan);

@@ -11,7 +11,6 @@
 #include "core/project/availability/pooler.h"
 #include "core/project/hba_line.h"
 
-#include <QJsonArray>
 #include <QJsonObject>
 
 #include <algorithm>
@@ -53,7 +52,7 @@ bool clientsNeedSuperuser(const Project &project)
 }
 
 /// What a deployment takes from people who log in as the superuser over the network.
-std::vector<Note> lostSuperuser(const PlanContext &context, const QJsonArray &present)
+std::vector<Note> lostSuperuser(const PlanContext &context, const QStringList &present)
 {
     const Project &project = context.project;
     const bool hasClients = !project.withRole(Role::Haproxy).empty() || !project.postgres.clientNetworks.isEmpty();
@@ -184,6 +183,23 @@ QStringList hbaRules(const Project &project, const ClusterFacts &facts)
     return rules;
 }
 
+QStringList presentRules(const PlanContext &context, const QJsonObject &config)
+{
+    const QStringList wanted = hbaRules(context.project, context.facts);
+    QStringList rules;
+    for (const QString &rule : config[u"postgresql"][u"pg_hba"].toVariant().toStringList()) {
+        const HbaLine line = parseHbaLine(rule).value_or(HbaLine());
+        const auto host = std::ranges::find(context.project.hosts, line.address, &Host::memberAddress);
+        if (host == context.project.hosts.end() || wanted.contains(rule)) {
+            rules << rule;
+            continue;
+        }
+        for (const QString &address : hbaAddresses(*host, context.facts))
+            rules << (QStringList{line.type, line.database, line.user, address, line.method} + line.options).join(u' ');
+    }
+    return rules;
+}
+
 std::vector<Note> lostRules(const PlanContext &context)
 {
     std::vector<HbaLine> wanted;
@@ -191,22 +207,18 @@ std::vector<Note> lostRules(const PlanContext &context)
         if (const std::optional<HbaLine> line = parseHbaLine(rule))
             wanted.push_back(*line);
     }
-    QStringList hosts; // by a name they stand in what an earlier release has written
-    for (const Host &host : context.project.hosts)
-        hosts << host.memberAddress();
     const HostFacts none;
     const HostFacts &facts = context.leader != nullptr ? context.factsOf(*context.leader) : none;
-    const QJsonObject config = facts.patroniConfig.value_or(QJsonObject());
-    const QJsonArray present = config[QLatin1String("postgresql")][QLatin1String("pg_hba")].toArray();
+    const QStringList present = presentRules(context, facts.patroniConfig.value_or(QJsonObject()));
     std::vector<Note> notes = lostSuperuser(context, present);
-    for (const QJsonValue rule : present) {
-        const std::optional<HbaLine> line = parseHbaLine(rule.toString());
+    for (const QString &rule : present) {
+        const std::optional<HbaLine> line = parseHbaLine(rule);
         const bool stays = line
-                           && (line->user == poolerRole || isUserRule(rule.toString()) || hosts.contains(line->address)
+                           && (line->user == poolerRole || isUserRule(rule)
                                || std::any_of(wanted.begin(), wanted.end(),
                                               [&](const HbaLine &other) { return isSameAccess(*line, other); }));
-        if (!stays && !rule.toString().trimmed().isEmpty())
-            notes.push_back({PlanText::tr("removes a rule from pg_hba.conf: %1").arg(rule.toString()),
+        if (!stays && !rule.trimmed().isEmpty())
+            notes.push_back({PlanText::tr("removes a rule from pg_hba.conf: %1").arg(rule),
                              PlanText::tr("if a client still needs the rule, add it to postgres.hba in the project")});
     }
     return notes;

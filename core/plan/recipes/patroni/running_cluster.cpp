@@ -10,7 +10,6 @@
 #include "core/project/file/yaml_parser.h"
 #include "core/project/required_secrets.h"
 #include "core/project/tls_names.h"
-#include "core/record/cluster_record.h"
 #include "core/secrets/stored_password.h"
 
 #include <algorithm>
@@ -175,7 +174,7 @@ void refuseLeaderThatMayNotLead(const PlanContext &context, PlanBuilder &plan)
 
 void warnOfIgnoredChanges(const PlanContext &context, PlanBuilder &plan)
 {
-    const std::optional<ClusterRecord> record = recordIn(context.facts, context.project.cluster).record;
+    const std::optional<ClusterRecord> &record = context.record;
     if (!record || !context.initialized)
         return;
     const PostgresSettings &deployed = record->project.postgres;

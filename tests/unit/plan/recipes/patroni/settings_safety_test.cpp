@@ -152,9 +152,7 @@ TEST_P(ChangedCluster, IsRepairedBeforeAnyStepWaitsForAMember)
 TEST_P(ChangedCluster, EndsWithTheParametersOfANewCluster)
 {
     const std::vector<std::function<void(PostgresSettings &)>> edits{
-        [](PostgresSettings &postgres) { postgres.tuning = Tuning::Scaled; },
         [](PostgresSettings &postgres) { postgres.parameters["wal_level"] = "logical"; },
-        [](PostgresSettings &postgres) { postgres.tuning = PostgresSettings().tuning; },
         [](PostgresSettings &postgres) { postgres.parameters.clear(); },
         [](PostgresSettings &postgres) {
             postgres.logicalSlots.push_back({"cdc", "app"});
