@@ -265,9 +265,21 @@ QString hostOfHolder(const QString &holder)
     return holder.section(u'@', -1);
 }
 
+QString keyOwner(const Secrets &secrets, const QString &holder)
+{
+    const auto has = [&](const QString &name) { return secrets.contains(secret_name::hostCertificate(name)); };
+    return has(holder) || !has(hostOfHolder(holder)) ? holder : hostOfHolder(holder);
+}
+
+QString keyOwner(const QByteArray &certificate, const QString &holder)
+{
+    const Result<CertificateInfo> info = readCertificate(certificate);
+    return info && info->commonName == holder.left(64) ? holder : hostOfHolder(holder);
+}
+
 Identity identityOf(const Secrets &secrets, const QString &holder)
 {
-    const QString owner = secrets.contains(secret_name::hostCertificate(holder)) ? holder : hostOfHolder(holder);
+    const QString owner = keyOwner(secrets, holder);
     return kept(secrets, secret_name::hostCertificate(owner), secret_name::hostKey(owner));
 }
 
@@ -285,7 +297,7 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
     for (const QString &name : holders) {
         const QString host = hostOfHolder(name);
         const Identity identity = identityOf(complete, name);
-        const bool hasHostsKey = name != host && !complete.contains(secret_name::hostCertificate(name));
+        const bool hasHostsKey = keyOwner(complete, name) != name;
         const bool needsNewKey =
             anew.contains(name) || isRevokedIn(complete, identity) || (hasHostsKey && !authority->key.isEmpty());
         if (!needsNewKey && isGood(identity, *authority, certificateNames(project, *project.findHost(host)), now))
@@ -296,7 +308,7 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
                 issueForHost(project, name, *authority, needsNewKey ? Secret() : identity.key, complete, now);
             !issued)
             return fail(issued.error());
-        if (hasHostsKey ? !identity.certificate.isEmpty() && !holders.contains(host) : anew.contains(name))
+        if (!identity.certificate.isEmpty() && (hasHostsKey ? !holders.contains(host) : anew.contains(name)))
             replaced << identity.certificate;
     }
     const Secret list = complete.value(QLatin1String(secret_name::revoked));

@@ -24,8 +24,12 @@ inline constexpr int renewalDays = 180;
 [[nodiscard]] QString poolerHolder(const QString &host);
 [[nodiscard]] QString hostOfHolder(const QString &holder);
 
-/// A pooler has two certificates for its key: one as a server, then one as a client. In the secrets of an earlier release it has its host's
-/// key, until somebody with the CA key deploys.
+/// The holder whose key this one uses, according to the secrets or to its installed certificate. A pooler of an earlier release uses its
+/// host's key until completeCertificates() has the CA key to issue its own.
+[[nodiscard]] QString keyOwner(const Secrets &secrets, const QString &holder);
+[[nodiscard]] QString keyOwner(const QByteArray &certificate, const QString &holder);
+
+/// A pooler has two certificates for its key: one as a server, then one as a client.
 [[nodiscard]] Identity identityOf(const Secrets &secrets, const QString &holder);
 
 /// Puts into the secrets what the project's TLS needs and they lack: the CA, of each host that has a use for it a certificate with its key

@@ -100,11 +100,8 @@ Result<Secrets> certificatesOnHosts(const Project &project, const ClusterFacts &
             identityOnHost(project, facts.value(host), *authority, *list,
                            holder == host ? QStringList{QStringLiteral("etcd"), QStringLiteral("postgres")}
                                           : QStringList{poolerTlsService});
-        QString owner = holder;
-        if (holder != host
-            && readCertificate(identity.certificate).value_or(CertificateInfo()).commonName != holder.left(64))
-            owner = host; // as an earlier release has deployed it
-        else if (holder != host)
+        const QString owner = keyOwner(identity.certificate, holder);
+        if (owner != host)
             identity.certificate +=
                 facts.value(host).file(poolerClientCertificatePath(project)).content.value_or(Secret()).reveal();
         if (owner != holder && holders.contains(owner))

@@ -83,17 +83,15 @@ void refusePoolerConflicts(const Project &project, const HostFacts &facts, StepB
 
 bool hasHostsKey(const PlanContext &context, const Host &host)
 {
-    const Secrets &secrets = context.inputs.secrets;
-    return context.project.security.tls && secrets.contains(secret_name::hostCertificate(host.name))
-           && !secrets.contains(secret_name::hostCertificate(poolerHolder(host.name)));
+    return context.project.security.tls && keyOwner(context.inputs.secrets, poolerHolder(host.name)) == host.name;
 }
 
 /// Secrets of an earlier release must not take the pooler's own key away again.
 void refuseHostsKey(const PlanContext &context, const Host &host, StepBuilder &step)
 {
     const FileFact installed = context.factsOf(host).file(poolerClientCertificatePath(context.project));
-    const Result<CertificateInfo> info = readCertificate(installed.content.value_or(Secret()));
-    if (hasHostsKey(context, host) && info && info->commonName != host.name.left(64))
+    const QString owner = keyOwner(installed.content.value_or(Secret()).reveal(), poolerHolder(host.name));
+    if (hasHostsKey(context, host) && owner != host.name)
         step.refuse(
             refusal("outdated-secrets",
                     PlanText::tr("these secrets are out of date: they lack the key of the pooler on %1").arg(host.name),
