@@ -51,17 +51,6 @@ QString manualTitle(const QString &page)
     return text.section(QLatin1String("\n# "), 1, 1).section(QLatin1Char('\n'), 0, 0).remove(QLatin1Char('`'));
 }
 
-QString currentManualPage(const QString &page)
-{
-    static const std::map<QString, QString> merged{{QStringLiteral("failure-modes"), QStringLiteral("troubleshooting")},
-                                                   {QStringLiteral("playbook"), QStringLiteral("import")},
-                                                   {QStringLiteral("repositories"), QStringLiteral("backups")},
-                                                   {QStringLiteral("wsl"), QStringLiteral("install")}};
-    if (const auto found = merged.find(page); found != merged.end())
-        return found->second;
-    return manualPages().contains(page) ? page : QString();
-}
-
 QString headingAnchor(const QString &heading)
 {
     static const QRegularExpression punctuation(QStringLiteral(R"([^\w\- ])"),

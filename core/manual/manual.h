@@ -15,8 +15,6 @@ namespace howdah {
 /// The first heading.
 [[nodiscard]] QString manualTitle(const QString &page);
 
-/// The name of the page that now has the content of `page`, which may have been merged into another; empty if there is none.
-[[nodiscard]] QString currentManualPage(const QString &page);
 /// As GitHub derives it: "No leader (503)" has the anchor "no-leader-503".
 [[nodiscard]] QString headingAnchor(const QString &heading);
 /// The Markdown of one section with its subsections; empty if the page has no such heading.

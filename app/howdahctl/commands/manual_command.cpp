@@ -43,9 +43,9 @@ int searchPages(const QString &words)
 int printManualPage(const QString &link)
 {
     const QString page = link.section(u'#', 0, 0).section(QLatin1String(".md"), 0, 0);
-    if (const QString current = currentManualPage(page); !current.isEmpty()) {
-        const QString section = manualSectionText(current, link.section(u'#', 1));
-        for (const QString &line : (section.isEmpty() ? manualText(current) : section).trimmed().split(u'\n'))
+    if (manualPages().contains(page)) {
+        const QString section = manualSectionText(page, link.section(u'#', 1));
+        for (const QString &line : (section.isEmpty() ? manualText(page) : section).trimmed().split(u'\n'))
             print(line);
         return Success;
     }

@@ -123,10 +123,10 @@ class Figures:
         same("backups", [(one["label"], one["type"], one["stopped"], one["database_bytes"], one["repository_bytes"]) for one in status["backups"]],
              [(one["label"], one["type"], one["timestamp"]["stop"], one["info"]["size"], one["info"]["repository"]["delta"])
               for one in info["backup"]])
-        same("oldest WAL in the repository", status["archived"]["from"], info["archive"][-1]["min"])
+        same("oldest WAL in the repository", status["repositories"][0]["archived"]["from"], info["archive"][-1]["min"])
         # WAL goes on being archived: what was the newest may be old by now.
-        if not status["archived"]["to"] <= self.witness.backups()["archive"][-1]["max"]:
-            raise Lost(f"archived to {status['archived']['to']}, pgbackrest says {info['archive'][-1]['max']}")
+        if not status["repositories"][0]["archived"]["to"] <= self.witness.backups()["archive"][-1]["max"]:
+            raise Lost(f"archived to {status['repositories'][0]['archived']['to']}, pgbackrest says {info['archive'][-1]['max']}")
         last = info["backup"][-1]
         when = datetime.fromtimestamp(last["timestamp"]["stop"], timezone.utc)
         wanted = f"last: {last['type']}, {when.day} {when:%b %H:%M}"

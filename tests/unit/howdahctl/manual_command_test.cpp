@@ -42,17 +42,6 @@ TEST(ManualCommand, PrintsAPageByItsNameOrByALink)
     }
 }
 
-TEST(ManualCommand, AcceptsTheNamesOfMergedPages)
-{
-    const QTemporaryDir folder;
-    const QMap<QString, QString> merged{{"failure-modes", "troubleshooting"},
-                                        {"playbook.md", "import"},
-                                        {"repositories", "backups"},
-                                        {"wsl", "install"}};
-    for (const QString &former : merged.keys())
-        EXPECT_EQ(runHowdahctl(folder.path(), {"manual", former}).out, sourceOfPage(merged[former]));
-}
-
 TEST(ManualCommand, PrintsOneSectionWithItsSubsections)
 {
     const QTemporaryDir folder;
