@@ -27,6 +27,7 @@
 #include "core/plan/recipes/pgbackrest/former_ciphers.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
+#include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/plan/recipes/pooler/pooler_recipe.h"
 #include "core/plan/recipes/port_changes.h"
 #include "core/plan/recipes/postgres/requirements_recipe.h"
@@ -358,6 +359,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planRequirements(context, builder);
     planWatchdog(context, builder);
     planHugePages(context, builder);
+    planSharedDirectories(context, builder);
     planRepositoryChange(context, builder);
     planPeerSite(context, builder);
     planMemberChecks(context, builder);

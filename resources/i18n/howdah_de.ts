@@ -6568,6 +6568,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>after the reload, no replica has streamed for %1 s</source>
         <translation>nach dem Neuladen hat %1 s lang kein Replikat gestreamt</translation>
     </message>
+    <message>
+        <source>the backup directory %1 is not shared with %2</source>
+        <translation>das Backup-Verzeichnis %1 wird nicht mit %2 geteilt</translation>
+    </message>
+    <message>
+        <source>Mount the same network file system at that path on every PostgreSQL host, or choose another repository. Then deploy again.</source>
+        <translation>Hängen Sie auf jedem PostgreSQL-Host dasselbe Netzwerkdateisystem unter diesem Pfad ein oder wählen Sie ein anderes Repository. Stellen Sie dann erneut bereit.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Difference</name>
@@ -14512,6 +14520,42 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Only the members keep their passphrase, so keep the present recovery kit too.</source>
         <translation>Nur die Mitglieder bewahren deren Passphrase auf. Behalten Sie daher auch das jetzige Wiederherstellungspaket.</translation>
+    </message>
+    <message>
+        <source>Write marker files for %1</source>
+        <translation>Markierungsdateien für %1 schreiben</translation>
+    </message>
+    <message>
+        <source>Write a marker file for each other member</source>
+        <translation>Für jedes andere Mitglied eine Markierungsdatei schreiben</translation>
+    </message>
+    <message>
+        <source>Verify that %1 is shared</source>
+        <translation>Prüfen, ob %1 gemeinsam genutzt wird</translation>
+    </message>
+    <message>
+        <source>Find the marker file for %1</source>
+        <translation>Markierungsdatei für %1 suchen</translation>
+    </message>
+    <message>
+        <source>Wait for the marker file, and rename it</source>
+        <translation>Auf die Markierungsdatei warten und sie umbenennen</translation>
+    </message>
+    <message>
+        <source>Verify that each member has renamed its marker file</source>
+        <translation>Prüfen, ob jedes Mitglied seine Markierungsdatei umbenannt hat</translation>
+    </message>
+    <message>
+        <source>Remove the marker files</source>
+        <translation>Markierungsdateien entfernen</translation>
+    </message>
+    <message>
+        <source>leaves the backups in %1, where these members cannot read them: %2</source>
+        <translation>belässt die Backups in %1, wo diese Mitglieder sie nicht lesen können: %2</translation>
+    </message>
+    <message>
+        <source>mount the same network file system at that path on every PostgreSQL host, or choose another repository</source>
+        <translation>hängen Sie auf jedem PostgreSQL-Host dasselbe Netzwerkdateisystem unter diesem Pfad ein oder wählen Sie ein anderes Repository</translation>
     </message>
 </context>
 <context>

@@ -74,6 +74,8 @@ void holdBackPackagedEtcd(const PlanContext &context, const Host &host, StepBuil
 [[nodiscard]] QString presentArchiveCommand(const PlanContext &context);
 /// Is that `archiveCommand`, or what earlier releases had for it?
 [[nodiscard]] bool archivesToRepository(const PlanContext &context);
+/// Does the archive go on from what the repository holds? Not when PostgreSQL archived elsewhere, or nowhere, and has made no full backup since.
+[[nodiscard]] bool isArchivedTo(const PlanContext &context);
 
 /// Does a running cluster get other parameters or access rules? Then these come before what builds on them: a new member is let in by them, the
 /// repository is archived to, an extension finds its library. Else a deployment ends with the dynamic configuration.

@@ -10,8 +10,7 @@ namespace {
 
 void checkRepositoryDirectory(const PreflightInput &input, const Repository &backup, PreflightItems &items)
 {
-    const std::vector<const Host *> members = input.project.withRole(Role::Postgres);
-    for (const Host *host : members) {
+    for (const Host *host : input.project.withRole(Role::Postgres)) {
         const auto facts = input.facts.constFind(host->name);
         if (facts == input.facts.constEnd())
             continue;
@@ -27,7 +26,7 @@ void checkRepositoryDirectory(const PreflightInput &input, const Repository &bac
             items.problem(host->name, "backup-path",
                           PreflightText::tr("%1 is on %2, which is mounted read-only").arg(backup.path, mount->target),
                           PreflightText::tr("mount the file system read-write on every PostgreSQL host"));
-        else if (members.size() > 1 && !isShared(*mount))
+        else if (!isShared(*mount))
             items.warning(host->name, "backup-path",
                           PreflightText::tr("%1 is on the local file system %2 (%3): other members cannot read backups "
                                             "taken here, and losing the host loses its backups")

@@ -206,6 +206,11 @@ constexpr FailurePattern ofServices[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Stop PostgreSQL through Patroni, then try again.")},
     {"path-conflict", u"\\[040\\]: (.*)", QT_TRANSLATE_NOOP("howdah::Diagnosis", "the directory is not empty: %1"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Move the directory's contents elsewhere; Howdah does not delete data.")},
+    {"repository-not-shared", u"^howdah-error repository-not-shared (.+): ([^:]+)$",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the backup directory %1 is not shared with %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis",
+                       "Mount the same network file system at that path on every PostgreSQL host, or choose another "
+                       "repository. Then deploy again.")},
     {"stanza-incomplete", u"^howdah-error stanza-incomplete (\\S+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
                        "the creation of stanza %1 was interrupted, and this pgBackRest version cannot complete it"),

@@ -137,6 +137,9 @@ bool Simulation::usesRepository(const Step &step, const Command &command, const 
     const QString shown = command.display();
     if (shown.endsWith(QLatin1String("(with a temporary configuration)"))) {
         EXPECT_TRUE(command.hasInput());
+    } else if (command.argv().contains(hostScript("shared_marker.sh"))
+               || command.argv().contains(hostScript("keep_former_cipher.sh"))) {
+        EXPECT_TRUE(host.installed.contains("pgbackrest")) << "the user postgres may not exist yet";
     } else if (shown.contains(QLatin1String(" stanza-create ("))) {
         pgbackrest(shown.section(" (", 0, 0).split(' '));
     } else if (shown.startsWith(QLatin1String("pgbackrest repo-ls"))) {

@@ -20,6 +20,7 @@
 #include "core/plan/restore/start_from_backup.h"
 
 #include "core/plan/recipes/pgbackrest/repository_change.h"
+#include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/plan/recipes/users/ldap_files.h"
 #include "core/plan/recipes/users/users_recipe.h"
 #include "core/project/layout/disk_layout.h"
@@ -192,7 +193,7 @@ void addDirectories(const PlanContext &context, const Host &host, StepBuilder &s
         step.add(Directory{context.backupLogDirectory(host), postgres, postgres, 0750});
     for (const Repository &repository : repositoriesOf(context.project)) {
         if (repository.type == RepositoryType::Posix)
-            step.add(Directory{repository.path, postgres, postgres, 0750});
+            addRepositoryDirectory(context, host, repository, step);
     }
 }
 
@@ -316,7 +317,7 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     files.needs(versionSteps(context));
     files.needs(
         {stepId(host, "layout"), stepId(host, "ldap"), stepId(host, "server-files"), stepId(host, "site-files")});
-    files.needs(repositoryChangeSteps(context));
+    files.needs(repositoryChangeSteps(context) + sharedDirectorySteps(context, &host));
     files.needs({stepId(host, "trial"), stepId(host, "repair-settings")});
     // No member is configured to require a watchdog until every member has one.
     for (const Host *member : context.project.withRole(Role::Postgres))

@@ -9,6 +9,7 @@
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
+#include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/backup_options.h"
@@ -33,12 +34,6 @@ bool isUsable(const QJsonObject &stanza)
 {
     const int code = stanza[QLatin1String("status")][QLatin1String("code")].toInt(-1);
     return code == 0 || code == 2;
-}
-
-/// Does the archive go on from what the repository holds? Not when PostgreSQL archived elsewhere, or nowhere, and has made no full backup since.
-bool isArchivedTo(const PlanContext &context)
-{
-    return presentArchiveCommand(context).isEmpty() || archivesToRepository(context);
 }
 
 using Sees = std::function<bool(const QJsonObject &stanza)>;
@@ -165,7 +160,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
 
     StepBuilder repository(stepId(leader, "repository"), facts, PlanText::tr("Create the backup stanza"));
     StepBuilder step(stepId(leader, "stanza"), facts, PlanText::tr("Verify WAL archiving"));
-    repository.needs(stepId(leader, "patroni"));
+    repository.needs(sharedDirectorySteps(context) << stepId(leader, "patroni"));
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
     for (const Repository &each : repositories) {
         refuseUnsharedDirectory(context, leader, each, step);
@@ -196,7 +191,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
 void planStandbyStanza(const PlanContext &context, const Host &leader, PlanBuilder &plan)
 {
     StepBuilder step(stepId(leader, "repository"), context.factsOf(leader), PlanText::tr("Create the backup stanza"));
-    step.needs(stepId(leader, "patroni"));
+    step.needs(sharedDirectorySteps(context) << stepId(leader, "patroni"));
     const auto isThere = [&](const Repository &each) { return repositoryHas(context, leader, each, isUsable); };
     if (!std::ranges::all_of(repositoriesOf(context.project), isThere))
         step.add(Act::always(PlanText::tr("Create stanza %1 in the repository").arg(context.project.cluster),
@@ -356,6 +351,11 @@ void planNoSchedule(const PlanContext &context, const Host &host, PlanBuilder &p
 }
 
 } // namespace
+
+bool isArchivedTo(const PlanContext &context)
+{
+    return presentArchiveCommand(context).isEmpty() || archivesToRepository(context);
+}
 
 Command createStanza(const Project &project, const QStringList &options)
 {

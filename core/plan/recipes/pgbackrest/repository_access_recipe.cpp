@@ -9,7 +9,7 @@
 
 namespace howdah {
 
-// Instance roles and routes to the bucket differ between hosts. A directory that is not shared is only a warning of the preflight.
+// Instance roles and routes to the bucket differ between hosts. planSharedDirectories() verifies a directory.
 void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan)
 {
     const Project &project = context.project;

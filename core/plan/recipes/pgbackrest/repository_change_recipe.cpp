@@ -6,9 +6,9 @@
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
+#include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/project/target/earlier_repository.h"
 #include "core/resource/act.h"
-#include "core/resource/directory.h"
 #include "core/tools/host_script.h"
 
 #include <algorithm>
@@ -77,9 +77,8 @@ void keepFormerBackups(const PlanContext &context, const Host &host, const Repos
 void planAccessTest(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
-    const QString postgres = QStringLiteral("postgres");
     StepBuilder step(stepId(host, "repository-test"), facts, PlanText::tr("Test the new repository settings"));
-    step.needs({stepId(host, "packages"), stepId(host, "time")});
+    step.needs(sharedDirectorySteps(context, &host) << stepId(host, "packages") << stepId(host, "time"));
     for (const Repository &repository : repositoriesOf(context.project)) {
         if (hasAccessSettings(context, facts, repository))
             continue;
@@ -89,7 +88,7 @@ void planAccessTest(const PlanContext &context, const Host &host, PlanBuilder &p
                                  {listTrialRepository(repository, context.project.cluster, context.inputs.secrets,
                                                       caOf(repository, context.inputs))}));
         else if (&host == context.leader)
-            step.add(Directory{repository.path, postgres, postgres, 0750});
+            addRepositoryDirectory(context, host, repository, step);
     }
     if (step.changes())
         plan.add(std::move(step));
@@ -114,6 +113,7 @@ void planRepositoryChange(const PlanContext &context, PlanBuilder &plan)
     const Host &leader = *context.leader;
     const HostFacts &facts = context.factsOf(leader);
     StepBuilder step(stepId(leader, "repository-prepare"), facts, PlanText::tr("Prepare the new repository"));
+    step.needs(sharedDirectorySteps(context, &leader));
     for (const Host *member : context.project.withRole(Role::Postgres)) {
         if (archivesAlready(context, *member))
             planAccessTest(context, *member, plan);
