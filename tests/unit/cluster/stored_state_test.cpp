@@ -1,8 +1,10 @@
-// What releases 5e7c190b and 1fa67a03 have stored on a member. See tests/cases/promises/README.md.
+// What earlier releases have stored on a member or in a repository. See tests/cases/promises/README.md.
 
 #include "core/cluster/journal/failover_loss.h"
 #include "core/cluster/status/member_report.h"
 #include "core/cluster/status/migration_status.h"
+#include "core/cluster/status/repository_status.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/facts/member/site_facts.h"
 #include "core/project/availability/member_check_names.h"
 #include "tests/support/local_script.h"
@@ -130,6 +132,30 @@ TEST(Promises, TheReportsOfLostTransactions)
     for (const FailoverLoss &loss : storedLosses("losses.json", names.lossesFile(), 1))
         reasons << toJson(loss).value("unknown_because").toString();
     expectWords("losses.unknown_because", reasons);
+}
+
+TEST(Promises, TheRestorePointsInARepository)
+{
+    Project project;
+    project.hosts.emplace_back().name = "pg1";
+    project.hosts.back().roles = {Role::Postgres};
+    ClusterFacts facts;
+    facts["pg1"].backupInfo =
+        QJsonDocument::fromJson(contentOf(sourcePath("/tests/cases/promises/stored/7060efd5/restore-points.json")))
+            .array();
+    ClusterStatus status;
+    status.cluster = "demo";
+    addRepositoryStatus(status, project, facts);
+    ASSERT_EQ(status.backups.size(), 1U);
+    QStringList points;
+    for (const RestorePoint &point : status.backups.front().points)
+        points << point.time.toString(Qt::ISODateWithMs) + ' ' + point.name;
+    EXPECT_EQ(points, (QStringList{"2027-01-09T13:52:29.810Z release 42", "2027-01-09T13:52:30.030Z Größe=1/2 %",
+                                   "2027-01-09T13:52:30.614Z release 42"}));
+    EXPECT_EQ(restorePointsJson(status), QJsonDocument::fromJson(R"([
+        {"name": "release 42", "time": "2027-01-09T13:52:30.614Z", "repository": 1},
+        {"name": "Größe=1/2 %", "time": "2027-01-09T13:52:30.030Z", "repository": 1}])")
+                                             .array());
 }
 
 } // namespace

@@ -101,7 +101,7 @@ TEST(Promises, CommandsAndTheirOptions)
     }
 }
 
-/// The arguments and options in commands.txt, by command. A command may have several entries.
+/// The arguments and options in commands.txt, by command.
 QMap<QString, QStringList> promisedArguments()
 {
     QMap<QString, QStringList> promised;

@@ -1,4 +1,4 @@
-"""What releases 5e7c190b and 1fa67a03 have stored on a member. See tests/cases/promises/README.md."""
+"""What earlier releases have stored on a member. See tests/cases/promises/README.md."""
 
 import hashlib
 import json
@@ -18,6 +18,8 @@ from howdah.member.fence import Fence
 from howdah.member.final_wal import FinalWal, directory_of, read_final_wal
 from howdah.member.settings import read_settings
 from howdah.member.wal_directory import Wal, waiting_in
+from howdah.settings.config import Member
+from howdah.settings.started import last_started
 from howdah.site.state import Peer, followed_hosts, is_promoted_by_hand, is_standby, is_superseded, state_of
 
 STORED = pathlib.Path(__file__).parents[2] / "cases/promises/stored/5e7c190b"
@@ -114,3 +116,16 @@ def test_a_copy_without_a_report_is_passed_to_pg_waldump(former_leader, monkeypa
     report = losses.update_reports(former_leader, mock.Mock())[-1]
     assert (report.timeline, report.fork) == (7, 0x18001C0)
     dump_wal.assert_called_once_with(former_leader, directory_of(former_leader, 7), ["000000070000000000000018"])
+
+
+def test_the_last_started_settings_replace_the_present_ones():
+    member = Member("demo", str(STORED.with_name("7060efd5")), "", 5432, "")
+    present = {("local", "port"): "5432", ("cluster", "max_connections"): "1", ("system", "timezone"): "Europe/Berln"}
+    assert last_started(member, present) == {
+        ("local", "port"): "5432",
+        ("cluster", "app.city"): "Köln",
+        ("cluster", "log_line_prefix"): "%m it's \\ #",
+        ("cluster", "max_connections"): "150",
+        ("system", "work_mem"): "8MB",
+        ("hba", ""): "local all all trust\nhost app app 192.0.2.0/24 scram-sha-256",
+    }
