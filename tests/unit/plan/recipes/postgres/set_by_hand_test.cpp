@@ -63,6 +63,22 @@ TEST(SetByHand, TagsWithoutAKeyStay)
     EXPECT_THAT(text.toStdString(), HasSubstr("failover_priority: 3\n  replicatefrom: pg2\n  rack: 7\n  lit: true\n"));
 }
 
+TEST(SetByHand, TheNameOfAHostInARuleStandsForItsAddress)
+{
+    Simulation simulation = converged(plainProject());
+    Host &balancer = simulation.project.hosts.back();
+    simulation.facts[balancer.name].addresses = QStringList{balancer.address};
+    const QString generated = "hostssl all all %1 scram-sha-256";
+    const QString own = "hostssl app reports lb1.example.com cert";
+    const QString address = balancer.address + "/32";
+    balancer.address = "lb1.example.com";
+    simulation.project.postgres.hba = {own};
+    const PlanContext context{simulation.project, simulation.facts, simulation.inputs, {}, ClusterPaths("prod")};
+    const QJsonObject present{
+        {"postgresql", QJsonObject{{"pg_hba", QJsonArray{generated.arg(balancer.address), own}}}}};
+    EXPECT_EQ(presentRules(context, present), (QStringList{generated.arg(address), own}));
+}
+
 TEST(SetByHand, ARuleThatTheProjectLacksIsNamedBeforeItGoes)
 {
     Simulation simulation = converged(plainProject());
