@@ -88,11 +88,16 @@ QString markerStepId(const Host &host, const char *what, const Repository &repos
 Command markerCommand(const PlanContext &context, const Repository &repository, const char *action,
                       const QStringList &members)
 {
+    static const QMap<QString, QString> labels{
+        {QStringLiteral("write"), QStringLiteral("touch %1.MEMBER.new")},
+        {QStringLiteral("rename"), QStringLiteral("mv %1.MEMBER.new %1.MEMBER.seen")},
+        {QStringLiteral("verify"), QStringLiteral("ls %1.MEMBER.seen")},
+        {QStringLiteral("remove"), QStringLiteral("rm %1.MEMBER.seen")}};
     const QString prefix = QStringLiteral(".howdah-marker.%1.%2").arg(context.project.cluster).arg(repository.number);
     return Command::script(hostScript("shared_marker.sh"),
                            QStringList{QLatin1String(action), repository.path, prefix} + members)
         .within(std::chrono::seconds(150))
-        .shownAs(QStringLiteral("%1 %2.*").arg(QLatin1String(action), prefix));
+        .shownAs(labels.value(QLatin1String(action)).arg(prefix));
 }
 
 /// With `isRequired` false, a failure is only a warning.
