@@ -3,7 +3,7 @@
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
-#include "core/plan/record_upgrade.h"
+#include "core/plan/recipes/patroni/managed_settings.h"
 
 #include <algorithm>
 #include <tuple>

@@ -1,5 +1,3 @@
-#include "core/plan/record_upgrade.h"
-
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/plan/recipes/recipes.h"

@@ -19,6 +19,8 @@ inline constexpr QLatin1String preloadParameter("shared_preload_libraries");
 
 /// What earlier deployments have written.
 [[nodiscard]] QStringList managedEntries(const PlanContext &context);
+/// For learnContext(): infers them from the revisions of a record of release 0.10.0 or earlier (record_upgrade.cpp).
+[[nodiscard]] QStringList inferManagedEntries(const PlanContext &context, const ClusterRecord &record);
 
 /// Those of managedEntries() whose parameter the project no longer sets or implies. Without `present`, they are not compared with the DCS.
 [[nodiscard]] QStringList obsoleteParameters(const PlanContext &context, const std::optional<QJsonObject> &present);
