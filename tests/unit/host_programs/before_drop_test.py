@@ -12,14 +12,7 @@ TABLE = "CREATE TABLE {0} (n int PRIMARY KEY);" + FILL
 
 @pytest.fixture
 def cluster(member):
-    home = member.home
-    (home / "pgbackrest.conf").write_text(f"[global]\nrepo1-path={home}/repo\nlock-path={home}\nlog-level-file=off\ncompress-type=none\nstart-fast=y\n"
-                                          f"repo1-bundle=y\n[test]\npg1-path={member.data}\npg1-socket-path={home}\n")
-    member.sql("ALTER SYSTEM SET archive_mode = on; ALTER SYSTEM SET wal_level = replica;"
-               f"ALTER SYSTEM SET archive_command = 'pgbackrest --config={home}/pgbackrest.conf --stanza=test archive-push %p'")
-    member.stop()
-    member.start()
-    member.call("pgbackrest", "--stanza=test", "stanza-create")
+    member.create_repository()
     return member
 
 

@@ -104,6 +104,17 @@ class Member:
         """The catalog rows by which the programs recognize data that requires the Community Edition."""
         self.sql("CREATE TABLE compressed (_ts_meta_count int); INSERT INTO pg_extension VALUES (99999, 'timescaledb', 10, 2200, false, '0.0.1')")
 
+    def create_repository(self):
+        """Archives to the pgBackRest stanza "test"."""
+        home = self.home
+        (home / "pgbackrest.conf").write_text(f"[global]\nrepo1-path={home}/repo\nlock-path={home}\nlog-level-file=off\ncompress-type=none\nstart-fast=y\n"
+                                              f"repo1-bundle=y\n[test]\npg1-path={self.data}\npg1-socket-path={home}\n")
+        self.sql("ALTER SYSTEM SET archive_mode = on; ALTER SYSTEM SET wal_level = replica;"
+                 f"ALTER SYSTEM SET archive_command = 'pgbackrest --config={home}/pgbackrest.conf --stanza=test archive-push %p'")
+        self.stop()
+        self.start()
+        self.call("pgbackrest", "--stanza=test", "stanza-create")
+
     def back_up(self):
         self.stop()
         call("cp", "-a", self.data, self.home / "backup")

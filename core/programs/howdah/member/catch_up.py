@@ -20,7 +20,7 @@ from howdah.member.wal_directory import Wal
 from howdah.patroni import Cluster, read_cluster
 from howdah.progress import Activity, Meter
 from howdah.rest import Json
-from howdah.server.limits import replay_limits
+from howdah.server.limits import origin_limit, replay_limits
 from howdah.server.settings import major_version, private_server_settings
 from howdah.wal import parse_lsn, read_redo_lsn
 
@@ -47,7 +47,8 @@ def streaming_settings(settings: Settings, cluster: Cluster, postgresql: Json, s
 def server_command(settings: Settings, cluster: Cluster, scratch: str) -> List[str]:
     """The server keeps the leader's buffers."""
     postgresql = settings.patroni_file()["postgresql"]
-    values = private_server_settings(scratch, major_version(settings.data))
+    version = major_version(settings.data)
+    values = dict(private_server_settings(scratch, version), **origin_limit(version))
     del values["shared_buffers"], values["huge_pages"]
     values.update(dict.fromkeys(RECOVERY_TARGETS, ""), data_directory=settings.data, update_process_title="on")
     values.update(streaming_settings(settings, cluster, postgresql, scratch), recovery_target_timeline="latest")

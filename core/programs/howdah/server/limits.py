@@ -12,8 +12,17 @@ LIMITS = {
     "max_prepared_transactions": "max_prepared_xacts",
     "max_locks_per_transaction": "max_locks_per_xact",
 }
-# Without hot standby, only prepared transactions and their locks can exceed a limit.
+# Of these limits, only those of prepared transactions and their locks can be exceeded without hot standby.
 EXCEEDED = re.compile(r"FATAL: .*(maximum number of prepared transactions reached|out of shared memory)")
+MOST_ORIGINS = 65535  # an origin's ID has 16 bits; templates/copy-leader has the same value
+
+
+def origin_limit(version: int) -> Dict[str, str]:
+    """Room for every replication origin that WAL or a checkpoint can have, in at most 25 MB of shared memory.
+
+    pg_control does not record this limit, and the configuration of a backup can predate an increase.
+    """
+    return {"max_active_replication_origins" if version >= 18 else "max_replication_slots": str(MOST_ORIGINS)}
 
 
 def recorded_limits(pg_controldata: str, data: str) -> Dict[str, str]:

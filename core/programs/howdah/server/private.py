@@ -12,7 +12,7 @@ from typing import Any, Callable, Dict, List, Optional
 
 from howdah.process import output_of, run, values_of
 from howdah.server.layout import copy_directories, refuse_shared_parts, remove_unlinked_parts
-from howdah.server.limits import EXCEEDED, replay_limits
+from howdah.server.limits import EXCEEDED, origin_limit, replay_limits
 from howdah.server.member import MEMBER, program, psql
 from howdah.server.redirect import Redirects
 from howdah.server.settings import major_version, private_server_settings
@@ -52,8 +52,9 @@ class Server:
         self.lines: List[str] = []
         self.limits: Dict[str, int] = {}
         self.segment = ""  # the last one from the archive
-        settings = dict(private_server_settings(scratch, major_version(MEMBER.copy)), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on",
-                        **added_libraries(), **settings)
+        version = major_version(MEMBER.copy)
+        settings = dict(private_server_settings(scratch, version), data_directory=MEMBER.copy, log_min_messages="warning", archive_mode="on",
+                        **origin_limit(version), **added_libraries(), **settings)
         self.argv = [program("postgres"), "-D", MEMBER.copy, "-p", str(MEMBER.port), *options] + ["--%s=%s" % pair for pair in settings.items()]
         if MEMBER.suffix:
             refuse_shared_parts()
