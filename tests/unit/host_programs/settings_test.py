@@ -219,6 +219,37 @@ def test_limits_are_compared_with_the_data(cluster):
     assert cluster.trial(set={"max_prepared_transactions": "0"}) == [("refused", "max_prepared_transactions")]
 
 
+@pytest.mark.parametrize("name", ["min_wal_size", "max_wal_size"])
+def test_wal_sizes_are_compared_with_the_segment_size(cluster, name):
+    cluster.member.stop()
+    with open(cluster.data / "postgresql.base.conf", "a") as file:
+        file.write("min_wal_size = 32MB\nmax_wal_size = 1GB\n")
+    call("pg_resetwal", "--wal-segsize=16", cluster.data)
+    cluster.member.start()
+    assert cluster.trial(set={name: "32MB"}) == []
+    assert cluster.trial(set={name: "31MB"}) == [("refused", name)]
+    cluster.configure({name: "31MB"})
+    assert not cluster.works_after_restart()
+
+
+def test_a_parameter_of_a_minor_release_is_judged(cluster):
+    """Patroni writes a parameter that `postgres --describe-config` hides only from the release that introduced it."""
+    version, modules = cluster.member.sql("SHOW server_version_num"), cluster.member.home.parent / "patroni/postgresql"
+    modules.mkdir(parents=True)
+    (modules / "config.py").write_text("class ConfigHandler:\n    CMDLINE_OPTIONS = {}\n")
+    (modules / "validator.py").write_text(f"def transform_postgresql_parameter_value(version, name, value):\n    return value if version >= {version} else None\n")
+    # Patroni's modules run without the environment of the trial.
+    result = cluster.python("-c", f"""
+from howdah.server.member import MEMBER
+from howdah.settings import scratch, trial
+scratch.ENVIRONMENT["PYTHONPATH"] = "{modules.parents[1]}"
+trial.PLACES.__dict__.update(cluster="demo", patroni_file="{cluster.member.home}/patroni.yml", cache="{cluster.member.home}")
+MEMBER.__dict__.update(port=5432, live_socket="{cluster.member.home}")
+for value in ("view", "views"):
+    print([verdict.kind for verdict in trial.verdicts_of(trial.PLACES.member(), dict(set=dict(restrict_nonsystem_relation_kind=value)))])""")
+    assert result.stdout.splitlines() == ["[]", "['refused']"], result.stderr
+
+
 def test_connection_limits_leave_room_for_clients(cluster):
     assert cluster.trial(set={"superuser_reserved_connections": "99"}) == [("refused", "superuser_reserved_connections")]
     argv = ["psql", "-Xq", "-h", str(cluster.member.home), "postgres"]

@@ -4,6 +4,7 @@
 """
 
 import json
+import re
 import ssl
 import sys
 from typing import Any, Dict, List, Optional
@@ -64,11 +65,19 @@ def tls_error(document: Dict[str, Any]) -> Optional[str]:
     return None
 
 
-def as_patroni_applies(configs: List[Config], postgres: str, version: int) -> List[Config]:
+def version_number(postgres: str) -> int:
+    """As server_version_num. Patroni knows some parameters only from a minor release on."""
+    found = re.match(r"\S+ \S+ (\d+)(?:\.(\d+))?", call([postgres, "--version"]).stdout)
+    if not found:
+        raise CannotRun("cannot read the version of " + postgres)
+    return int(found.group(1)) * 10000 + int(found.group(2) or 0)
+
+
+def as_patroni_applies(configs: List[Config], postgres: str) -> List[Config]:
     """Unchanged if Patroni cannot be asked. This takes longer than a trial that passes, so it follows a failure."""
     known = [line.partition("\t")[0].lower() for line in call([postgres, "--describe-config"]).stdout.splitlines()]
     values = [(name, value) for config in configs for (source, name), value in config.items() if source == CLUSTER]
-    result = call([sys.executable, "-c", TRANSFORM], json.dumps([version * 10000, known, values]))
+    result = call([sys.executable, "-c", TRANSFORM], json.dumps([version_number(postgres), known, values]))
     if result.returncode != 0:
         return configs
     texts, options = json.loads(result.stdout)

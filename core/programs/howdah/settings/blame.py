@@ -77,5 +77,5 @@ def findings_of(scratch: Scratch, config: Config, former: Config) -> List[Findin
 
     if judge(config) is None:
         return []
-    applied, before = as_patroni_applies([config, former], scratch.program("postgres"), scratch.version)
+    applied, before = as_patroni_applies([config, former], scratch.program("postgres"))
     return explain(applied, before, judge)

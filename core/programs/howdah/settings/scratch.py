@@ -163,6 +163,15 @@ class Scratch:
         reserved = ["superuser_reserved_connections"] + ["reserved_connections"] * (self.version >= 16)
         return int(self.show("max_connections").stdout) - sum(int(self.show(name).stdout) for name in reserved)
 
+    def wal_size_error(self) -> Optional[str]:
+        """`postgres -C` reads the control file, and so checks this, only from PostgreSQL 15 on."""
+        control = call([self.program("pg_controldata"), self.data]).stdout
+        for segment in re.findall(r"Bytes per WAL segment: +(\d+)", control):
+            for name in ("min_wal_size", "max_wal_size"):
+                if int(self.show(name).stdout) * MIB < 2 * int(segment):
+                    return '"%s" must be at least twice "wal_segment_size"' % name
+        return None
+
     def renew(self) -> None:
         shutil.rmtree(self.data, ignore_errors=True)
 
@@ -180,6 +189,9 @@ class Scratch:
         size = self.show("shared_memory_size" if self.version >= 15 else "shared_buffers")
         if size.returncode != 0:
             return Failure(decisive_message(size.stderr))
+        error = self.wal_size_error() if self.version < 15 else None
+        if error:
+            return Failure(error)
         connections = self.client_connections()
         if connections <= MEMBER_SESSIONS:
             text = "max_connections, less the reserved_connections and superuser_reserved_connections, leaves %d"

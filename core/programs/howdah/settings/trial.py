@@ -53,7 +53,7 @@ def connection_verdicts(scratch: Scratch, config: Config, former: Config) -> Lis
     ]
     if not changed:
         return []
-    config, former = as_patroni_applies([config, former], scratch.program("postgres"), scratch.version)
+    config, former = as_patroni_applies([config, former], scratch.program("postgres"))
     if scratch.judge_files(config) is not None:
         return []
     limit = scratch.client_connections()
