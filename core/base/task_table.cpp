@@ -33,7 +33,8 @@ std::vector<TaskRow> TaskText::rows()
     const char *removal = "Remove";
     return {
         {.name = "new", .command = "new", .group = setup, .examples = "new prod.howdah"},
-        {.name = "manual", .command = "manual", .group = setup,
+        {.name = "manual", .id = TaskId::Manual, .title = QT_TR_NOOP("Open the manual"),
+         .command = "manual", .group = setup,
          .examples = "manual\n"
                      "manual recovery"},
         {.name = "schema", .command = "schema", .group = setup, .examples = "schema"},
@@ -245,7 +246,8 @@ std::vector<TaskRow> TaskText::rows()
          .examples = "clone prod.howdah staging.howdah\n"
                      "clone prod.howdah staging.howdah --to 2030-05-01T09:59:00+02:00"},
 
-        {.name = "save-kit", .command = "save-kit", .group = kit, .examples = "save-kit prod.howdah prod.howdah-kit"},
+        {.name = "save-kit", .id = TaskId::SaveKit, .title = QT_TR_NOOP("Save a kit"),
+         .command = "save-kit", .group = kit, .examples = "save-kit prod.howdah prod.howdah-kit"},
         {.name = "open-kit", .command = "open-kit", .group = kit,
          .examples = "open-kit prod.howdah-kit prod.howdah\n"
                      "open-kit prod.howdah-kit prod.howdah --rebuild --host pg1=192.0.2.31 "

@@ -8794,18 +8794,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Das Wiederherstellungspaket vom %1 ist aktuell.</translation>
     </message>
     <message>
-        <source>The recovery kit of %1 is out of date: the project has changed.</source>
-        <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Das Projekt wurde geändert.</translation>
-    </message>
-    <message>
-        <source>The recovery kit of %1 is out of date: secrets have changed.</source>
-        <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Secrets wurden geändert.</translation>
-    </message>
-    <message>
-        <source>The recovery kit of %1 is out of date: the project and secrets have changed.</source>
-        <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Das Projekt und Secrets wurden geändert.</translation>
-    </message>
-    <message>
         <source>cannot write a runbook: cluster %1 has no backups</source>
         <translation>kann kein Runbook schreiben: Cluster %1 hat keine Backups</translation>
     </message>
@@ -8820,6 +8808,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The certificates from the company&apos;s CA name the old addresses. For other addresses, request new ones, or set security.certificates to cluster.</source>
         <translation>Die Zertifikate der Unternehmens-CA nennen die alten Adressen. Beantragen Sie für andere Adressen neue, oder setzen Sie security.certificates auf cluster.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is from an earlier release, and cannot be compared.</source>
+        <translation>Das Wiederherstellungspaket vom %1 stammt von einer früheren Version und kann nicht verglichen werden.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is out of date: a setting that a rebuild requires has changed.</source>
+        <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Eine für den Neuaufbau nötige Einstellung hat sich geändert.</translation>
+    </message>
+    <message>
+        <source>The recovery kit of %1 is out of date: a secret that a rebuild requires has changed.</source>
+        <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Ein für den Neuaufbau nötiges Secret hat sich geändert.</translation>
     </message>
 </context>
 <context>
@@ -14653,14 +14653,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>%1: die Bereitstellung %2</translation>
     </message>
     <message>
-        <source>%1 is the only load balancer</source>
-        <translation>%1 ist der einzige Load-Balancer</translation>
-    </message>
-    <message>
-        <source>If it fails, its clients cannot connect. Give the HAProxy role to a second host, and list both in the connection string.</source>
-        <translation>Fällt er aus, können sich seine Clients nicht verbinden. Weisen Sie einem zweiten Host die Rolle HAProxy zu und führen Sie beide in der Verbindungszeichenfolge auf.</translation>
-    </message>
-    <message>
         <source>Version %1</source>
         <translation>Version %1</translation>
     </message>
@@ -16575,6 +16567,369 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Merge the two into one, or remove one of them.</source>
         <translation>Führen Sie beide zusammen, oder entfernen Sie einen der beiden.</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::Protection</name>
+    <message>
+        <source>Add a host with the postgres role.</source>
+        <translation>Fügen Sie einen Host mit der Rolle postgres hinzu.</translation>
+    </message>
+    <message>
+        <source>Replication is asynchronous, so a failover can lose recent commits.</source>
+        <translation>Die Replikation ist asynchron, daher kann ein Failover die letzten Commits verlieren.</translation>
+    </message>
+    <message>
+        <source>There is no replica, so commits are stored on one host only.</source>
+        <translation>Es gibt kein Replikat, daher werden Commits nur auf einem Host gespeichert.</translation>
+    </message>
+    <message>
+        <source>Set patroni.synchronous_mode to on.</source>
+        <translation>Setzen Sie patroni.synchronous_mode auf on.</translation>
+    </message>
+    <message>
+        <source>Fewer than two members can be a synchronous standby.</source>
+        <translation>Weniger als zwei Mitglieder können synchroner Standby sein.</translation>
+    </message>
+    <message>
+        <source>Remove the tag nosync from a member.</source>
+        <translation>Entfernen Sie das Tag nosync von einem Mitglied.</translation>
+    </message>
+    <message>
+        <source>synchronous_commit is off or local, so a failover can lose recent commits.</source>
+        <translation>synchronous_commit ist off oder local, daher kann ein Failover die letzten Commits verlieren.</translation>
+    </message>
+    <message>
+        <source>Remove synchronous_commit from postgres.parameters.</source>
+        <translation>Entfernen Sie synchronous_commit aus postgres.parameters.</translation>
+    </message>
+    <message>
+        <source>Commits will wait for a synchronous standby.</source>
+        <translation>Commits werden auf einen synchronen Standby warten.</translation>
+    </message>
+    <message>
+        <source>There is no replica to fail over to.</source>
+        <translation>Es gibt kein Replikat für ein Failover.</translation>
+    </message>
+    <message>
+        <source>Fewer than two members can become the leader.</source>
+        <translation>Weniger als zwei Mitglieder können Leader werden.</translation>
+    </message>
+    <message>
+        <source>Remove the tag nofailover from a member.</source>
+        <translation>Entfernen Sie das Tag nofailover von einem Mitglied.</translation>
+    </message>
+    <message>
+        <source>etcd loses its quorum if one host fails.</source>
+        <translation>etcd verliert sein Quorum, wenn ein Host ausfällt.</translation>
+    </message>
+    <message>
+        <source>Assign the etcd role to three hosts.</source>
+        <translation>Weisen Sie drei Hosts die Rolle etcd zu.</translation>
+    </message>
+    <message>
+        <source>%1 is the only load balancer.</source>
+        <translation>%1 ist der einzige Load-Balancer.</translation>
+    </message>
+    <message>
+        <source>Assign the haproxy role to a second host.</source>
+        <translation>Weisen Sie einem zweiten Host die Rolle haproxy zu.</translation>
+    </message>
+    <message>
+        <source>In strict synchronous mode, writes stop if one of two members fails.</source>
+        <translation>Im strikten synchronen Modus ist kein Schreiben möglich, wenn eines von zwei Mitgliedern ausfällt.</translation>
+    </message>
+    <message>
+        <source>The metrics exporter is not running on %1.</source>
+        <translation>Der Metrik-Exporter läuft nicht auf %1.</translation>
+    </message>
+    <message>
+        <source>No host has responded.</source>
+        <translation>Kein Host hat geantwortet.</translation>
+    </message>
+    <message>
+        <source>Alerting is left to your own Prometheus, which Howdah does not check.</source>
+        <translation>Die Alarmierung übernimmt Ihr eigener Prometheus, den Howdah nicht prüft.</translation>
+    </message>
+    <message>
+        <source>Commits wait for a synchronous standby (%1).</source>
+        <translation>Commits warten auf einen synchronen Standby (%1).</translation>
+    </message>
+    <message>
+        <source>No synchronous standby confirms commits at present.</source>
+        <translation>Derzeit bestätigt kein synchroner Standby die Commits.</translation>
+    </message>
+    <message>
+        <source>synchronous_commit is off or local for %1.</source>
+        <translation>synchronous_commit ist off oder local für: %1.</translation>
+    </message>
+    <message>
+        <source>Reset synchronous_commit there.</source>
+        <translation>Setzen Sie synchronous_commit dort zurück.</translation>
+    </message>
+    <message>
+        <source>The cluster will survive the loss of any one host.</source>
+        <translation>Der Cluster wird den Ausfall eines beliebigen Hosts überstehen.</translation>
+    </message>
+    <message>
+        <source>Automatic failover is paused.</source>
+        <translation>Das automatische Failover ist pausiert.</translation>
+    </message>
+    <message>
+        <source>Resume it.</source>
+        <translation>Setzen Sie es fort.</translation>
+    </message>
+    <message>
+        <source>At present, the loss of any of these hosts stops writes: %1.</source>
+        <translation>Derzeit verhindert der Ausfall eines dieser Hosts das Schreiben: %1.</translation>
+    </message>
+    <message>
+        <source>Cannot be checked without a response from %1.</source>
+        <translation>Kann ohne Antwort von %1 nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>The cluster survives the loss of any one host.</source>
+        <translation>Der Cluster übersteht den Ausfall eines beliebigen Hosts.</translation>
+    </message>
+    <message>
+        <source>Nobody is notified of a failure while Howdah is closed.</source>
+        <translation>Solange Howdah geschlossen ist, wird niemand über einen Ausfall benachrichtigt.</translation>
+    </message>
+    <message>
+        <source>Turn on monitoring.prometheus, and add a receiver.</source>
+        <translation>Schalten Sie monitoring.prometheus ein, und fügen Sie einen Empfänger hinzu.</translation>
+    </message>
+    <message>
+        <source>Prometheus or Alertmanager is not running on %1.</source>
+        <translation>Prometheus oder Alertmanager läuft nicht auf %1.</translation>
+    </message>
+    <message>
+        <source>If %1 fails, alerting stops unnoticed.</source>
+        <translation>Wenn %1 ausfällt, endet die Alarmierung unbemerkt.</translation>
+    </message>
+    <message>
+        <source>Turn on monitoring.heartbeat, or add a host to monitoring.hosts.</source>
+        <translation>Schalten Sie monitoring.heartbeat ein, oder fügen Sie monitoring.hosts einen Host hinzu.</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager will send alerts.</source>
+        <translation>Prometheus und Alertmanager werden Alarme senden.</translation>
+    </message>
+    <message>
+        <source>Prometheus and Alertmanager are running.</source>
+        <translation>Prometheus und Alertmanager laufen.</translation>
+    </message>
+    <message>
+        <source>Commits</source>
+        <translation>Commits</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Restore test</source>
+        <translation>Wiederherstellungstest</translation>
+    </message>
+    <message>
+        <source>Backup deletion</source>
+        <translation>Löschen von Backups</translation>
+    </message>
+    <message>
+        <source>Alerts</source>
+        <translation>Alarme</translation>
+    </message>
+    <message>
+        <source>Recovery kit</source>
+        <translation>Wiederherstellungspaket</translation>
+    </message>
+    <message>
+        <source>Host loss</source>
+        <translation>Host-Ausfall</translation>
+    </message>
+    <message>
+        <source>all %1 met</source>
+        <translation>alle %1 erfüllt</translation>
+    </message>
+    <message>
+        <source>%1 not met</source>
+        <translation>%1 nicht erfüllt</translation>
+    </message>
+    <message>
+        <source>%1 unknown</source>
+        <translation>%1 unbekannt</translation>
+    </message>
+    <message>
+        <source>Deploy the project.</source>
+        <translation>Stellen Sie das Projekt bereit.</translation>
+    </message>
+    <message>
+        <source>Resolve the cluster’s alerts.</source>
+        <translation>Beheben Sie die Alarme des Clusters.</translation>
+    </message>
+    <message>
+        <source>Cannot be checked while the leader is unknown.</source>
+        <translation>Kann nicht geprüft werden, solange der Leader unbekannt ist.</translation>
+    </message>
+    <message>
+        <source>Cannot be checked without a leader.</source>
+        <translation>Kann ohne Leader nicht geprüft werden.</translation>
+    </message>
+    <message>
+        <source>Choose a repository in backup.type.</source>
+        <translation>Wählen Sie ein Repository in backup.type.</translation>
+    </message>
+    <message>
+        <source>Repository %1: %2</source>
+        <translation>Repository %1: %2</translation>
+    </message>
+    <message>
+        <source>The WAL archive is incomplete.</source>
+        <translation>Das WAL-Archiv ist unvollständig.</translation>
+    </message>
+    <message>
+        <source>A backup is damaged or incomplete.</source>
+        <translation>Ein Backup ist beschädigt oder unvollständig.</translation>
+    </message>
+    <message>
+        <source>A member cannot take backups.</source>
+        <translation>Ein Mitglied kann keine Backups erstellen.</translation>
+    </message>
+    <message>
+        <source>A scheduled backup is missing.</source>
+        <translation>Ein geplantes Backup fehlt.</translation>
+    </message>
+    <message>
+        <source>Take a backup.</source>
+        <translation>Erstellen Sie ein Backup.</translation>
+    </message>
+    <message>
+        <source>The list of backups has not been read.</source>
+        <translation>Die Liste der Backups wurde nicht gelesen.</translation>
+    </message>
+    <message>
+        <source>Test the access to the repository.</source>
+        <translation>Testen Sie den Zugriff auf das Repository.</translation>
+    </message>
+    <message>
+        <source>The repository has no backup of this cluster.</source>
+        <translation>Das Repository enthält kein Backup dieses Clusters.</translation>
+    </message>
+    <message>
+        <source>Set backup.test.schedule.</source>
+        <translation>Setzen Sie backup.test.schedule.</translation>
+    </message>
+    <message>
+        <source>Test a restore now.</source>
+        <translation>Testen Sie jetzt eine Wiederherstellung.</translation>
+    </message>
+    <message>
+        <source>The last restore test did not pass.</source>
+        <translation>Der letzte Wiederherstellungstest wurde nicht bestanden.</translation>
+    </message>
+    <message>
+        <source>No restore test has passed yet.</source>
+        <translation>Bisher wurde kein Wiederherstellungstest bestanden.</translation>
+    </message>
+    <message>
+        <source>No host that responded has a passed restore test.</source>
+        <translation>Kein Host, der geantwortet hat, kennt einen bestandenen Wiederherstellungstest.</translation>
+    </message>
+    <message>
+        <source>No restore test has passed since %1.</source>
+        <translation>Seit dem %1 wurde kein Wiederherstellungstest bestanden.</translation>
+    </message>
+    <message>
+        <source>A restore test passed on %1.</source>
+        <translation>Ein Wiederherstellungstest wurde am %1 bestanden.</translation>
+    </message>
+    <message>
+        <source>A compromised member can delete all backups.</source>
+        <translation>Ein kompromittiertes Mitglied kann alle Backups löschen.</translation>
+    </message>
+    <message>
+        <source>Use an S3 bucket with versioning as one of the repositories.</source>
+        <translation>Verwenden Sie einen S3-Bucket mit Versionierung als eines der Repositorys.</translation>
+    </message>
+    <message>
+        <source>Howdah cannot test whether a member can delete the backups.</source>
+        <translation>Howdah kann nicht testen, ob ein Mitglied die Backups löschen kann.</translation>
+    </message>
+    <message>
+        <source>Verify it yourself.</source>
+        <translation>Prüfen Sie es selbst.</translation>
+    </message>
+    <message>
+        <source>The bucket keeps no versions, so a compromised member can delete all backups.</source>
+        <translation>Der Bucket bewahrt keine Versionen auf, daher kann ein kompromittiertes Mitglied alle Backups löschen.</translation>
+    </message>
+    <message>
+        <source>Enable versioning, and test the bucket again.</source>
+        <translation>Aktivieren Sie die Versionierung, und testen Sie den Bucket erneut.</translation>
+    </message>
+    <message>
+        <source>The members’ key can delete all versions of the backups.</source>
+        <translation>Der Schlüssel der Mitglieder kann alle Versionen der Backups löschen.</translation>
+    </message>
+    <message>
+        <source>Revoke s3:DeleteObjectVersion, and test the bucket again.</source>
+        <translation>Entziehen Sie s3:DeleteObjectVersion, und testen Sie den Bucket erneut.</translation>
+    </message>
+    <message>
+        <source>The bucket has not been tested recently on this computer.</source>
+        <translation>Der Bucket wurde auf diesem Rechner in letzter Zeit nicht getestet.</translation>
+    </message>
+    <message>
+        <source>Test the bucket.</source>
+        <translation>Testen Sie den Bucket.</translation>
+    </message>
+    <message>
+        <source>The members’ key cannot delete versions (tested on %1).</source>
+        <translation>Der Schlüssel der Mitglieder kann keine Versionen löschen (getestet am %1).</translation>
+    </message>
+    <message>
+        <source>The cluster is not backed up.</source>
+        <translation>Der Cluster hat keine Backups.</translation>
+    </message>
+    <message>
+        <source>No backups are scheduled.</source>
+        <translation>Es sind keine Backups geplant.</translation>
+    </message>
+    <message>
+        <source>Set %1.</source>
+        <translation>Setzen Sie %1.</translation>
+    </message>
+    <message>
+        <source>Backups and WAL archiving are configured.</source>
+        <translation>Backups und WAL-Archivierung sind konfiguriert.</translation>
+    </message>
+    <message>
+        <source>Backups are configured, and begin when this site is promoted.</source>
+        <translation>Backups sind konfiguriert und beginnen, wenn dieser Standort befördert wird.</translation>
+    </message>
+    <message>
+        <source>The last backup finished on %1, and WAL is archived.</source>
+        <translation>Das letzte Backup endete am %1, und WAL wird archiviert.</translation>
+    </message>
+    <message>
+        <source>There are no backups to test.</source>
+        <translation>Es gibt keine Backups, die getestet werden könnten.</translation>
+    </message>
+    <message>
+        <source>No restore test is scheduled.</source>
+        <translation>Es ist kein Wiederherstellungstest geplant.</translation>
+    </message>
+    <message>
+        <source>A restore test is scheduled.</source>
+        <translation>Ein Wiederherstellungstest ist geplant.</translation>
+    </message>
+    <message>
+        <source>There are no backups to protect.</source>
+        <translation>Es gibt keine Backups, die geschützt werden könnten.</translation>
+    </message>
+    <message>
+        <source>Save a kit, and store it away from this computer.</source>
+        <translation>Speichern Sie ein Paket, und bewahren Sie es nicht auf diesem Rechner auf.</translation>
     </message>
 </context>
 <context>
@@ -18788,6 +19143,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Vacuum</source>
         <translation>Vacuum</translation>
+    </message>
+    <message>
+        <source>Open the manual</source>
+        <translation>Handbuch öffnen</translation>
+    </message>
+    <message>
+        <source>Save a kit</source>
+        <translation>Paket speichern</translation>
     </message>
 </context>
 <context>
@@ -25791,17 +26154,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
-    <name>howdah::ui::AlertingNote</name>
-    <message>
-        <source>Alerts are raised only while Howdah is open.</source>
-        <translation>Alarme nur bei geöffnetem Howdah.</translation>
-    </message>
-    <message>
-        <source>Set up alerting</source>
-        <translation>Alarmierung einrichten</translation>
-    </message>
-</context>
-<context>
     <name>howdah::ui::AlertingPage</name>
     <message>
         <source>e.g. %1</source>
@@ -26336,18 +26688,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>This backup contains pages with checksum errors. A restore uses it only on request.</source>
         <translation>Dieses Backup enthält Seiten mit Prüfsummenfehlern. Eine Wiederherstellung verwendet es nur auf Wunsch.</translation>
-    </message>
-    <message>
-        <source>No recovery kit has been saved on this computer</source>
-        <translation>Auf diesem Computer wurde kein Wiederherstellungspaket gespeichert</translation>
-    </message>
-    <message>
-        <source>A kit rebuilds the cluster if this computer and the hosts are lost.</source>
-        <translation>Damit lässt sich der Cluster neu aufbauen, wenn dieser Computer und die Hosts verloren sind.</translation>
-    </message>
-    <message>
-        <source>Save recovery kit…</source>
-        <translation>Wiederherstellungspaket speichern…</translation>
     </message>
     <message>
         <source>A restore takes %1.</source>
@@ -30291,17 +30631,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>In progress: %1</source>
         <translation>Läuft: %1</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::KitFlow</name>
-    <message>
-        <source>Save recovery kit…</source>
-        <translation>Wiederherstellungspaket speichern…</translation>
-    </message>
-    <message>
-        <source>Not now</source>
-        <translation>Nicht jetzt</translation>
     </message>
 </context>
 <context>
@@ -34592,6 +34921,28 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::ProtectionList</name>
+    <message>
+        <source>Met</source>
+        <translation>Erfüllt</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ProtectionSummary</name>
+    <message>
+        <source>Protection: %1</source>
+        <translation>Schutz: %1</translation>
+    </message>
+    <message>
+        <source>Protection is incomplete: %1</source>
+        <translation>Schutz unvollständig: %1</translation>
+    </message>
+    <message>
+        <source>Protection</source>
+        <translation>Schutz</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::PurposeRow</name>
     <message>
         <source>Purpose of the mount point</source>
@@ -35900,6 +36251,18 @@ Nicht enthalten: %3.</translation>
         <source>Nothing has been changed yet.</source>
         <translation>Noch wurde nichts geändert.</translation>
     </message>
+    <message>
+        <source>Protection</source>
+        <translation>Schutz</translation>
+    </message>
+    <message>
+        <source>As found in the running cluster</source>
+        <translation>Wie im laufenden Cluster vorgefunden</translation>
+    </message>
+    <message>
+        <source>As planned in the project</source>
+        <translation>Wie im Projekt geplant</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RoleField</name>
@@ -35986,10 +36349,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Connect…</source>
         <translation>Verbinden…</translation>
-    </message>
-    <message>
-        <source>Save recovery kit…</source>
-        <translation>Wiederherstellungspaket speichern…</translation>
     </message>
     <message>
         <source>All steps succeeded, but verification is incomplete</source>

@@ -6,6 +6,7 @@
 #include "ui/document/host_check.h"
 #include "ui/document/operations.h"
 #include "ui/document/project_document.h"
+#include "ui/document/protection_watch.h"
 #include "ui/document/questions/window_interaction.h"
 #include "ui/document/secrets/secret_vault.h"
 
@@ -56,6 +57,7 @@ public:
     Deployment deployment;
     ClusterMonitor monitor;
     Operations operations;
+    ProtectionWatch protection{*this};
 
     /// Another project: everything that was known of the last one's hosts is forgotten, its secrets are closed. Not while work is under way.
     void reset(const Project &project, const QString &path, bool modified);

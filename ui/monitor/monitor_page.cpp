@@ -78,7 +78,6 @@ void MonitorPage::connectParts()
     connect(actions_, &MonitorActions::filesRequested, this, &MonitorPage::showFiles);
     connect(actions_, &MonitorActions::activityRequested, this, [this] { showTab(MonitorTabs::Activity); });
     connect(actions_, &MonitorActions::chartsRequested, this, [this] { showTab(MonitorTabs::Charts); });
-    connect(tabs_, &MonitorTabs::alertingRequested, this, &MonitorPage::alertingRequested);
     connect(tabs_, &MonitorTabs::memberChosen, this, &MonitorPage::select);
     connect(actions_, &MonitorActions::copyRequested, this,
             [this] { QApplication::clipboard()->setText(inspector_->asText()); });

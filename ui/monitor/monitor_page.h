@@ -62,7 +62,6 @@ Q_SIGNALS:
     void stateChanged(howdah::ui::State state, const QString &text);
     void alertRaised(const howdah::Alert &alert); ///< a problem that is new
     void successOutdated();                       ///< a problem has begun
-    void alertingRequested();                     ///< the Alerting step
     void tabRequested(); ///< a menu command is about to open a tab, so this page must come to the front
 
 protected:

@@ -1,7 +1,7 @@
 #include "ui/monitor/monitor_tabs.h"
 
 #include "ui/monitor/activity/activity_tab.h"
-#include "ui/monitor/alerts/alerting_note.h"
+#include "ui/monitor/alerts/protection_summary.h"
 #include "ui/monitor/history/charts_tab.h"
 #include "ui/monitor/history/events_tab.h"
 #include "ui/monitor/history/logs_tab.h"
@@ -47,10 +47,8 @@ MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewS
     auto *row = new QHBoxLayout(head);
     row->setContentsMargins(6, 0, 12, 0);
     row->addWidget(bar_);
-    row->addStretch(1);
-    auto *note = new AlertingNote(workspace.document, head);
-    connect(note, &AlertingNote::setupRequested, this, &MonitorTabs::alertingRequested);
-    row->addWidget(note);
+    auto *protection = new ProtectionSummary(workspace);
+    row->addWidget(protection, 1);
     row->addWidget(viewSwitch_);
     markPane(head);
     // Not a stack: its hidden pages would add to the minimum size of the window.
@@ -58,6 +56,7 @@ MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewS
     column->setContentsMargins(0, 0, 0, 0);
     column->setSpacing(4);
     column->addWidget(head);
+    column->addWidget(protection->panel());
     column->addWidget(overview_, 1);
 
     connect(bar_, &QTabBar::currentChanged, this, &MonitorTabs::showCurrent);

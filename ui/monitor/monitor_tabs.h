@@ -34,7 +34,6 @@ public:
 
 Q_SIGNALS:
     void memberChosen(const QString &member); ///< on the Activity tab
-    void alertingRequested();
 
 protected:
     void showEvent(QShowEvent *event) override;

@@ -27,7 +27,6 @@ DeployPage::DeployPage(Workspace &workspace, QWidget *parent) : Page({}, {}, par
 
     connect(review, &QPushButton::clicked, this, &DeployPage::reviewRequested);
     connect(view_->result(), &RunResult::resumeRequested, this, &DeployPage::resumeRequested);
-    connect(view_->result(), &RunResult::kitRequested, this, &DeployPage::kitRequested);
     Deployment &deployment = workspace.deployment;
     const auto follow = [this, &workspace, &deployment, nothing, explanation, review, title] {
         const bool resumes = workspace.hasUnfinishedDeployment();

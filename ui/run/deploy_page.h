@@ -18,7 +18,6 @@ public:
 Q_SIGNALS:
     void resumeRequested(); ///< compare again and carry out what is left
     void reviewRequested(); ///< nothing was deployed yet: to the Review page
-    void kitRequested();    ///< to save the recovery kit
 
 private:
     RunView *view_;

@@ -173,7 +173,6 @@ void RunResult::showVerified(const Run &run, const RunEnd &end)
     monitor->setDefault(true);
     connect(result_->addButton(tr("Connect…")), &QPushButton::clicked, this,
             [this] { (new ConnectionDialog(workspace_, this))->open(); });
-    connect(result_->addButton(tr("Save recovery kit…")), &QPushButton::clicked, this, &RunResult::kitRequested);
     offerReport();
 }
 

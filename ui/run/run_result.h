@@ -26,8 +26,7 @@ public:
     void offerMonitor() { offersMonitor_ = true; }
 
 Q_SIGNALS:
-    void resumeRequested(); ///< of the deployment: compare again, and run what is left
-    void kitRequested();
+    void resumeRequested();         ///< of the deployment: compare again, and run what is left
     void told(const QString &text); ///< what a button has done
 
 private:

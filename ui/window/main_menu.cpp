@@ -59,6 +59,11 @@ void MainMenu::setHasProject(bool hasProject)
         action->setEnabled(hasProject);
 }
 
+void MainMenu::openManual(const QString &topic)
+{
+    help_->open(topic);
+}
+
 std::vector<Target> MainMenu::targets() const
 {
     std::vector<Target> found;

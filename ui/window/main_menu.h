@@ -46,6 +46,7 @@ public:
     void setHasProject(bool hasProject);
     /// The page of the manual for F1 when no focused widget has a topic of its own (context_help.h).
     void setHelpPage(std::function<QString()> page) { helpPage_ = std::move(page); }
+    void openManual(const QString &topic);
     /// Every entry that can be chosen now, and every page of the manual.
     [[nodiscard]] std::vector<Target> targets() const;
 

@@ -63,7 +63,7 @@ void MainWindow::connectStart()
         else
             flow->openImport({});
     });
-    kit_ = new KitFlow(*workspace_, *notices_, this);
+    kit_ = new KitFlow(*workspace_, this);
     connect(menu_->file().saveKit, &QAction::triggered, kit_, &KitFlow::save);
     connect(start_, &StartPage::kitRequested, kit_, &KitFlow::open);
     connect(kit_, &KitFlow::created, this, [this](const QString &path, bool isRebuild) {
@@ -90,7 +90,6 @@ void MainWindow::makeSetup()
     setup_->setPage(Step::Alerting, alerting);
     connect(menu_, &MainMenu::testAlertChosen, alerting, &AlertingPage::openTestAlert);
     connect(menu_, &MainMenu::monitoringExportChosen, alerting, &AlertingPage::openExport);
-    connect(monitor_, &MonitorPage::alertingRequested, this, [this] { goTo(Step::Alerting); });
     auto *review = new ReviewPage(*workspace_);
     setup_->setPage(Step::Review, review);
     setup_->setFooterButton(Step::Review, review->deployButton());
@@ -146,11 +145,13 @@ void MainWindow::connectRuns()
     const auto resume = [this] { saveBeforeDeploy([this] { flow_->resume(); }); };
     const auto *deployPage = qobject_cast<DeployPage *>(setup_->page(Step::Deploy));
     connect(deployPage, &DeployPage::resumeRequested, this, resume);
-    connect(deployPage, &DeployPage::kitRequested, kit_, &KitFlow::save);
+    connect(&workspace_->deployment, &Deployment::finished, this, [this] {
+        const std::optional<DeploymentEnd> &end = workspace_->deployment.end();
+        if (end && end->isProven() && stack_->currentWidget() == setup_ && setup_->step() == Step::Deploy)
+            kit_->saveFirst();
+    });
     const RunResult *result = monitor_->operations().view()->result();
     connect(result, &RunResult::resumeRequested, this, resume);
-    connect(backups_, &BackupView::kitRequested, kit_, &KitFlow::save);
-    connect(kit_, &KitFlow::checked, backups_, &BackupView::setKitMissing);
     connect(flow_, &DeployFlow::started, this, [this] {
         const bool isOnDeployPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Deploy;
         if (workspace_->hasServed() && !workspace_->deployment.isScheduled())

@@ -83,6 +83,8 @@ void MainWindow::openTask(const Task &task)
         return;
     case TaskId::ShowSetting: return setup_->showField(task.subject);
     case TaskId::Certificates: return setup_->showField(QStringLiteral("security.certificates"));
+    case TaskId::SaveKit: return menu_->file().saveKit->trigger();
+    case TaskId::Manual: return menu_->openManual(task.subject);
     case TaskId::Ping: return workspace_->monitor.lookAgain();
     case TaskId::Pull: return menu_->file().pull->trigger();
     case TaskId::Revert: return showHistory();

@@ -2,11 +2,13 @@
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/preflight_text.h"
+#include "app/howdahctl/output/protection_text.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/preflight/preflight.h"
 #include "core/project/file/project_file.h"
+#include "core/record/cluster_record.h"
 #include "core/tls/cluster_certificates.h"
 
 #include <QDateTime>
@@ -33,6 +35,8 @@ PlanInputs knownInputs(const Session &session, std::vector<PreflightItem> &items
     Result<Secrets> secrets = session.knownSecrets();
     if (!secrets)
         add(Verdict::Problem, "secrets", secrets.error());
+    else
+        compareKitSecrets(session.project(), *secrets);
     Secrets trial = secrets.value_or(Secrets()); // shows whether a CA of the DBA's own can be used
     if (const Result<bool> certified = completeCertificates(session.project(), trial, QDateTime::currentDateTimeUtc());
         !certified)
@@ -44,13 +48,35 @@ PlanInputs knownInputs(const Session &session, std::vector<PreflightItem> &items
     return {};
 }
 
-void show(const CommonOptions &common, const Project &project, const std::vector<Finding> &findings,
-          const std::vector<PreflightItem> *items)
+Protection plannedProtection(const Project &project)
 {
-    if (common.json)
-        setJsonResult(checkJson(findings, items), QJsonDocument::Indented);
-    else if (items != nullptr)
-        print(preflightText(project, *items).trimmed());
+    return protectionOf({project, localEvidence(project), QDateTime::currentDateTimeUtc()});
+}
+
+/// The facts of a check do not say what the services are doing, so a deployed cluster is polled too.
+Protection protectionAfterCheck(const Session &session, const Survey &found)
+{
+    const Project &project = session.project();
+    const bool isRunning =
+        std::ranges::any_of(found.facts, [](const HostFacts &host) { return host.patroni.has_value(); });
+    if (!isRunning && !recordIn(found.facts, project.cluster).record)
+        return plannedProtection(project);
+    const Result<Survey> polled = session.look(found.transports);
+    return protectionFromFacts(project, polled ? polled->facts : ClusterFacts());
+}
+
+void show(const CommonOptions &common, const Project &project, const std::vector<Finding> &findings,
+          const std::vector<PreflightItem> *items, const Protection &protection)
+{
+    if (common.json) {
+        QJsonObject json = checkJson(findings, items);
+        json.insert(QStringLiteral("protection"), toJson(protection));
+        setJsonResult(json, QJsonDocument::Indented);
+    } else if (items != nullptr) {
+        print(preflightText(project, *items, protectionText(protection)).trimmed());
+    } else if (!protection.lines.empty()) {
+        print(protectionText(protection).trimmed());
+    }
 }
 
 int checkHosts(const CommonOptions &common, const std::vector<Finding> &findings)
@@ -72,7 +98,7 @@ int checkHosts(const CommonOptions &common, const std::vector<Finding> &findings
     if (!seen)
         return report(seen.error());
     items.insert(items.begin(), seen->items.begin(), seen->items.end());
-    show(common, session->project(), findings, &items);
+    show(common, session->project(), findings, &items, protectionAfterCheck(*session, *found));
     if (!found->failures.isEmpty())
         return ConnectError;
     const bool hasStop = std::any_of(items.begin(), items.end(),
@@ -103,7 +129,9 @@ int runCheck(const CommonOptions &common, bool hosts)
     if (hosts && !hasProblem(findings))
         return checkHosts(common, findings);
 
-    show(common, reading->project, findings, nullptr);
+    // The lines of an invalid project would only repeat its problems.
+    show(common, reading->project, findings, nullptr,
+         hasProblem(findings) ? Protection() : plannedProtection(reading->project));
     if (hasProblem(findings))
         return UsageError;
     if (!common.json)

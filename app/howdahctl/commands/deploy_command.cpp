@@ -1,9 +1,9 @@
 // deploy, revert, rotate, renew and update.
 
-#include "app/howdahctl/commands/kit_commands.h"
 #include "app/howdahctl/commands/revert_command.h"
 #include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/output/plan_text.h"
+#include "app/howdahctl/output/protection_text.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/terminal/console.h"
 #include "app/howdahctl/terminal/terminal_interaction.h"
@@ -74,6 +74,15 @@ int concludeDeployment(const CommonOptions &common, const Prepared &prepared, co
     return report(error);
 }
 
+/// A deployment is where new keys of a repository take effect, and `status` cannot compare them with the kit.
+void reportProtection(const Session &session, const Project &project, const DeploymentResult &result)
+{
+    if (const Result<Secrets> secrets = session.knownSecrets())
+        compareKitSecrets(project, *secrets);
+    if (result.status)
+        printText(session.common(), protectionText(protectionFromFacts(project, result.statusFacts)).trimmed());
+}
+
 std::optional<int> previewDeployment(const CommonOptions &common, const Prepared &prepared)
 {
     const Plan &plan = prepared.plan;
@@ -139,12 +148,12 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
     DeployWorkflow workflow(session->secrets(), changes);
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
         const int code = concludeDeployment(common, prepared, outcome, workflow.result(), QStringLiteral("deploy"));
+        if (code == Success)
+            reportProtection(*session, prepared.project, workflow.result());
         if (workflow.result().status && !workflow.nextStep().isEmpty())
             printText(common, workflow.nextStep());
         if (code == Success && !afterRotation->isEmpty())
             printText(common, *afterRotation);
-        if (code == Success)
-            remindOfKit(*session, prepared);
         return code;
     };
     return runWorkflowCommand(*session, workflow,

@@ -12,9 +12,7 @@
 #include "core/kit/kit_status.h"
 #include "core/kit/runbook.h"
 #include "core/project/file/project_file.h"
-#include "core/workflow/runner.h"
 
-#include <QDir>
 #include <QJsonArray>
 #include <QJsonDocument>
 #include <QJsonObject>
@@ -59,7 +57,7 @@ int runCheckKit(const CommonOptions &common)
     const Result<Secrets> secrets = session ? session->knownSecrets() : Result<Secrets>(fail(session.error()));
     if (!secrets)
         return report(secrets.error());
-    const KitStatus status = kitStatus(session->project(), *secrets);
+    const KitStatus status = compareKitSecrets(session->project(), *secrets);
     const QJsonObject json{{QStringLiteral("cluster"), session->project().cluster},
                            {QStringLiteral("kit"), status.file},
                            {QStringLiteral("saved"), status.saved.toString(Qt::ISODate)},
@@ -172,7 +170,7 @@ KitCommands::KitCommands(CLI::App &app, Arguments &arguments, CommonOptions &com
         app.add_subcommand("check-kit", "Check whether the last recovery kit of this computer is up to date");
     arguments.text(check, "project", common.projectFile, "Project file", projectKind)->required();
     addKitOptions(check, arguments, common);
-    check->footer("Compares the project and its secrets with a fingerprint of the kit; the kit itself is not read.\n"
+    check->footer("A kit is out of date if a rebuild would fail with it. Compares a fingerprint; the kit is not read.\n"
                   "Exit codes: 0 up to date, 6 out of date or no kit.");
     check->callback([&] { code = runCheckKit(common); });
 
@@ -315,23 +313,6 @@ Result<> KitCommands::open() const
                   .arg(common_.projectFile, momentText(kit->saved), store->name()),
               withSecretsOption(common_, next.arg(common_.projectFile))});
     return {};
-}
-
-void remindOfKit(const Session &session, const Prepared &prepared)
-{
-    const Result<Secrets> secrets = session.knownSecrets();
-    if (!secrets)
-        return;
-    const KitStatus status = kitStatus(session.project(), *secrets);
-    const bool isNew = std::none_of(prepared.facts.begin(), prepared.facts.end(),
-                                    [](const HostFacts &facts) { return facts.postgres.found() != nullptr; });
-    // A pipeline has a new home directory for every run, so it never knows a kit.
-    const bool isDue = isNew || (stderrIsTerminal() && !prepared.plan.isEmpty());
-    if (status.isCurrent() || (!status.isOutOfDate() && !isDue))
-        return;
-    const QString path = suggestedKitPath(QDir::homePath(), session.project().cluster);
-    tell(withSecretsOption(session.common(), QStringLiteral("%1 To save a kit, run: howdahctl save-kit %2 %3")
-                                                 .arg(describe(status), session.common().projectFile, path)));
 }
 
 } // namespace howdah::ctl

@@ -7,13 +7,9 @@
 
 namespace howdah {
 struct Kit;
-struct Prepared;
-struct Project;
 } // namespace howdah
 
 namespace howdah::ctl {
-
-class Session;
 
 /// `save-kit`, `open-kit`, `check-kit` and `runbook`. Must outlive the parsing; its callbacks leave the exit code in `code`.
 class KitCommands {
@@ -38,8 +34,5 @@ private:
     QString sshKey_;
     QString jumpHost_;
 };
-
-/// After a successful deployment: at most one line on stderr, if the kit is out of date or a new cluster has none.
-void remindOfKit(const Session &session, const Prepared &prepared);
 
 } // namespace howdah::ctl

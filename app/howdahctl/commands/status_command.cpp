@@ -2,6 +2,7 @@
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/output/history_text.h"
 #include "app/howdahctl/output/json_result.h"
+#include "app/howdahctl/output/protection_text.h"
 #include "app/howdahctl/output/status_text.h"
 #include "app/howdahctl/session.h"
 #include "app/howdahctl/terminal/console.h"
@@ -28,6 +29,8 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
           const std::vector<Alert> &alerts, const ClusterFacts &facts)
 {
     const std::vector<Incident> losses = lossesToAcknowledge(project, facts);
+    const Protection protection =
+        protectionOf({project, localEvidence(project), QDateTime::currentDateTimeUtc(), &status, alerts});
     if (common.json) {
         QJsonObject all = toJson(status);
         all.insert(QStringLiteral("alerts"), toJson(alerts));
@@ -37,11 +40,12 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
         all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
         all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
         all.insert(QStringLiteral("next_backup"), nextBackupJson(project, facts.value(status.leader)));
+        all.insert(QStringLiteral("protection"), toJson(protection));
         all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {
-        print((statusText(project, status, isHealthy(status, alerts), facts) + alertText(alerts, status)
-               + lossesText(losses))
+        print((statusText(project, status, isHealthy(status, alerts), facts) + protectionText(protection)
+               + alertText(alerts, status) + lossesText(losses))
                   .trimmed());
     }
 }

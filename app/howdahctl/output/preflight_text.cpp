@@ -58,12 +58,12 @@ QString summary(const std::vector<PreflightItem> &items)
 
 } // namespace
 
-QString preflightText(const Project &project, const std::vector<PreflightItem> &items)
+QString preflightText(const Project &project, const std::vector<PreflightItem> &items, const QString &protection)
 {
     QString text;
     for (const Host &host : project.hosts)
         text += section(host.name, host.name, items);
-    return text + section(QStringLiteral("cluster %1").arg(project.cluster), {}, items) + summary(items);
+    return text + section(QStringLiteral("cluster %1").arg(project.cluster), {}, items) + protection + summary(items);
 }
 
 QJsonObject checkJson(const std::vector<Finding> &findings, const std::vector<PreflightItem> *items)

@@ -230,10 +230,9 @@ QString recoveryLines(const ClusterStatus &status, const ClusterFacts &facts)
         points.resize(std::min<std::size_t>(points.size(), 5));
         for (const RestorePoint &point : points)
             text += QStringLiteral("  restore point \"%1\" of %2\n").arg(point.name, point.time.toString(Qt::ISODate));
-        text += test.lastPassed
-                    ? QStringLiteral("  restore test passed at %1: %2\n")
-                          .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed))
-                    : QStringLiteral("  no restore test has passed yet\n");
+        if (test.lastPassed)
+            text += QStringLiteral("  restore test passed at %1: %2\n")
+                        .arg(test.lastPassed->finished.toString(Qt::ISODate), restoreTestSummary(*test.lastPassed));
         text += QStringLiteral("  %1\n").arg(restoreEstimateText(restoreEstimate(status, test.repository)));
         if (test.last && test.last->result != RestoreTestResult::Passed)
             text += QStringLiteral("  restore test %1 at %2: %3\n")

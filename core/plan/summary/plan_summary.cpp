@@ -200,17 +200,6 @@ std::vector<PlanWarning> planNotes(const Plan &plan)
     return warnings;
 }
 
-std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan)
-{
-    std::vector<PlanWarning> warnings = planNotes(plan);
-    const std::vector<const Host *> balancers = project.withRole(Role::Haproxy);
-    if (balancers.size() == 1 && project.withRole(Role::Postgres).size() > 1)
-        warnings.push_back({SummaryText::tr("%1 is the only load balancer").arg(balancers.front()->name),
-                            SummaryText::tr("If it fails, its clients cannot connect. Give the HAProxy role to a "
-                                            "second host, and list both in the connection string.")});
-    return warnings;
-}
-
 PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, const Plan &plan)
 {
     PlanSummary summary;
@@ -231,7 +220,7 @@ PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, con
         if (finding.severity == Severity::Warning)
             summary.warnings.push_back({finding.text, finding.hint});
     }
-    for (const PlanWarning &warning : planWarnings(project, plan))
+    for (const PlanWarning &warning : planNotes(plan))
         summary.warnings.push_back(warning);
 
     const PlanInputs noInputs;

@@ -47,7 +47,7 @@ struct PlanSummary {
     QStringList backups;
     QStringList restarts;
     QStringList downtime;              ///< empty only if the plan is blocked
-    std::vector<PlanWarning> warnings; ///< those of validate(), accepted or not, then planWarnings()
+    std::vector<PlanWarning> warnings; ///< those of validate(), accepted or not, then planNotes()
     std::vector<Reduction> reductions; ///< in the order of their kinds
     std::vector<NewLogins> newAccess;  ///< to a running cluster
     QStringList monitoring;
@@ -60,10 +60,8 @@ struct PlanSummary {
 /// `plan` is the deployment plan for this project and these facts. Pure.
 [[nodiscard]] PlanSummary summarizePlan(const Project &project, const ClusterFacts &facts, const Plan &plan);
 
-/// The notes of the plan's steps.
+/// The notes of the plan's steps. They need no acceptance.
 [[nodiscard]] std::vector<PlanWarning> planNotes(const Plan &plan);
-/// The warnings that validate() does not report. They need no acceptance.
-[[nodiscard]] std::vector<PlanWarning> planWarnings(const Project &project, const Plan &plan);
 
 /// The major version that the project names, or that its package source offers on a host with this OS. 0 = unknown.
 [[nodiscard]] int postgresVersionOn(const Project &project, const OsFacts &os);

@@ -1,7 +1,9 @@
 #include "core/preflight/backup/bucket_probe.h"
 
+#include "core/base/text_only.h"
 #include "core/preflight/backup/bucket_faults.h"
 #include "core/preflight/backup/bucket_lifecycle.h"
+#include "core/preflight/backup/deletion_result.h"
 #include "core/preflight/preflight_text.h"
 #include "core/project/required_secrets.h"
 
@@ -95,7 +97,7 @@ private:
                         inputs_.backupCa);
         const Result<CommandOutput> output = transport_.run(command, stop_);
         if (!output)
-            return tl::unexpected(NoAnswer{Verdict::NotChecked, {output.error().what, output.error().hint}});
+            return tl::unexpected(NoAnswer{Verdict::NotChecked, {output.error().what, textOnly(output.error().hint)}});
         if (std::optional<HttpAnswer> answer = parseHttpAnswer(output->out)) {
             if (std::optional<BucketFault> fault = faultOf(*answer, s3_, facts_.host))
                 return tl::unexpected(NoAnswer{Verdict::Problem, *fault, answer->status});
@@ -134,9 +136,10 @@ PreflightItem itemOf(const QString &host, const QString &act, const NoAnswer &fa
 }
 
 /// Every member has the bucket's key. What it removes is only safe as an older version that it cannot end, too: tried with the probe's own object.
-void judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, const S3Settings &s3,
-                   PreflightItems &items)
+DeletionResult::Verdict judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, const S3Settings &s3,
+                                      PreflightItems &items)
 {
+    using enum DeletionResult::Verdict;
     const QByteArray version = put.headers.value("x-amz-version-id");
     if (version.isEmpty() || version == "null") {
         items.warning(
@@ -146,9 +149,10 @@ void judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, con
                 .arg(s3.bucket),
             PreflightText::tr(
                 "enable versioning on the bucket; see the manual for the permissions that the access key needs"));
-        return;
+        return Unversioned;
     }
-    if (const auto ended = probe.removeVersion(version))
+    const auto ended = probe.removeVersion(version);
+    if (ended) {
         items.warning(
             host, "bucket",
             PreflightText::tr("the access key can delete object versions in bucket %1: an attacker who compromises a "
@@ -156,19 +160,27 @@ void judgeVersions(Probe &probe, const HttpAnswer &put, const QString &host, con
                 .arg(s3.bucket),
             PreflightText::tr("revoke s3:DeleteObjectVersion from the access key, because pgBackRest does not need it; "
                               "on MinIO, use a bucket with Object Lock"));
-    else if (put.headers.value("server").startsWith("MinIO")) // a policy does not prevent its forced deletion
+        return KeyDeletes;
+    }
+    if (put.headers.value("server").startsWith("MinIO")) { // a policy does not prevent its forced deletion
         items.notChecked(
             host, "bucket",
             PreflightText::tr("on MinIO, only Object Lock protects the versions in bucket %1").arg(s3.bucket),
             PreflightText::tr("check that the bucket has a default retention: mc retention info --default"));
-    else if (ended.error().verdict == Verdict::Problem)
-        items.ok(host, "bucket",
-                 PreflightText::tr("bucket %1 keeps deleted objects as versions, which the access key cannot delete")
-                     .arg(s3.bucket));
+        return Unverifiable;
+    }
+    // Only a refusal proves it; a timeout or a server error does not.
+    if (const int status = ended.error().status; status < 400 || status >= 500)
+        return Untested;
+    items.ok(host, "bucket",
+             PreflightText::tr("bucket %1 keeps deleted objects as versions, which the access key cannot delete")
+                 .arg(s3.bucket));
+    return Protected;
 }
 
-void carryOut(Probe &probe, const QString &host, const S3Settings &s3, PreflightItems &items)
+void carryOut(Probe &probe, const QString &host, const Project &project, PreflightItems &items)
 {
+    const S3Settings &s3 = project.backup.s3;
     const auto put = probe.put();
     if (!put)
         return items.add(itemOf(host, PreflightText::tr("writing to bucket %1").arg(s3.bucket), put.error()));
@@ -196,7 +208,9 @@ void carryOut(Probe &probe, const QString &host, const S3Settings &s3, Preflight
     items.ok(
         host, "bucket",
         PreflightText::tr("can write, read, list and delete objects in bucket %1 at %2").arg(s3.bucket, s3.endpoint));
-    judgeVersions(probe, *put, host, s3, items);
+    const DeletionResult result{judgeVersions(probe, *put, host, s3, items), QDateTime::currentDateTimeUtc()};
+    if (result.verdict != DeletionResult::Verdict::Untested)
+        rememberDeletionResult(project.id, project.backup, result);
 }
 
 } // namespace
@@ -222,7 +236,7 @@ std::vector<PreflightItem> probeBucket(const Project &project, const HostFacts &
             PreflightText::tr("add backup/s3-key and backup/s3-key-secret to the secret store (--secrets FILE)"));
     } else {
         Probe probe(project, facts, inputs, transport, std::move(stop));
-        carryOut(probe, facts.host, s3, items);
+        carryOut(probe, facts.host, project, items);
     }
     return items.take();
 }

@@ -75,7 +75,7 @@ TEST_F(KitCommand, SavesChecksAndOpensForARebuild)
                              "start_from_backup: true", "/new-repo1-ca.pem"})
         EXPECT_THAT(content("new.howdah"), HasSubstr(text));
     EXPECT_THAT(content("new.secrets"), HasSubstr("fake-passphrase"));
-    EXPECT_TRUE(run(6, "check-kit new.howdah --secrets new.secrets").value("project_changed").toBool());
+    EXPECT_TRUE(run(0, "check-kit new.howdah --secrets new.secrets").value("current").toBool()) << "only hosts differ";
 
     const std::string kit = content("kit");
     run(3, "check-kit shop.howdah --secrets kit");

@@ -200,12 +200,21 @@ TEST_F(PromisedOutput, OfCheck)
     for (const char *address : {"127.0.0.1", "127.0.0.2", "127.0.0.3"})
         answer(address, recorded("hosts/debian12-fresh"));
     project("shop", 3);
-    expectPromised("check.txt", {ask(1, {"check"}), ask(0, {"check", "--offline"})});
+    const QJsonValue checked = ask(1, {"check"});
+    expectPromised("check.txt", {checked, ask(0, {"check", "--offline"})}, {"protection"});
+    EXPECT_EQ(checked["protection"]["source"].toString(), "project");
     project("''", 1);
     QStringList severities;
     for (const QJsonValue finding : ask(2, {"check", "--offline"})["findings"].toArray())
         severities << finding["severity"].toString();
     expectWords("check.findings.severity", severities);
+}
+
+TEST_F(PromisedOutput, OfCheckOnARunningCluster)
+{
+    answer("127.0.0.1", recorded("hosts/debian13-leader"));
+    project("demo", 1);
+    EXPECT_EQ(ask(1, {"check"})["protection"]["source"].toString(), "cluster");
 }
 
 TEST_F(PromisedOutput, OfStatusAndOperations)
@@ -214,6 +223,8 @@ TEST_F(PromisedOutput, OfStatusAndOperations)
     project("demo", 1);
     const QJsonValue status = ask(0, {"status"});
     EXPECT_TRUE(status["members"].isArray() && status["alerts"].isArray()) << "more of them: status.txt, alerts.txt";
+    EXPECT_EQ(status["protection"]["source"].toString(), "cluster") << "more of it: protection.txt";
+    EXPECT_FALSE(status["protection"]["met"].toBool(true)) << "which does not affect the exit code";
     expectPromised("operation.txt", {ask(0, {"reload", "pg1", "--yes"})});
 }
 

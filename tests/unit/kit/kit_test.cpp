@@ -265,24 +265,65 @@ TEST_F(RecoveryKit, ARebuildDropsWhatBelongedToTheOldHosts)
     EXPECT_THAT(errorOf(kitForRebuild(kit(), 1)), HasSubstr("did not deploy"));
 }
 
-TEST_F(RecoveryKit, IsOutOfDateAfterAChange)
+TEST_F(RecoveryKit, IsOutOfDateOnlyIfARebuildWouldFail)
 {
-    EXPECT_FALSE(kitStatus(project_, secrets_).saved.isValid());
+    EXPECT_FALSE(kitStatus(project_).saved.isValid());
+    project_.postgres.extensions = QStringList{"postgis"};
     rememberKit(kit(), path_);
-    project_.ssh.key = "/home/colleague/key";
-    EXPECT_TRUE(kitStatus(project_, secrets_).isCurrent());
+    Project harmless = project_;
+    harmless.hosts.pop_back();
+    harmless.backup.retainDays = 35;
+    harmless.patroni.synchronousMode = SynchronousMode::Strict;
+    harmless.postgres.parameters["work_mem"] = "64MB";
+    harmless.postgres.extensions = QStringList{"pg_trgm"};
     secrets_.insert("postgres/rewind", secret("rotated"));
-    const KitStatus rotated = kitStatus(project_, secrets_);
-    EXPECT_TRUE(rotated.secretsChanged && !rotated.projectChanged);
-    Project edited = project_;
-    edited.backup.retainDays = 35;
-    EXPECT_TRUE(kitStatus(edited, secrets_).projectChanged);
+    EXPECT_TRUE(compareKitSecrets(harmless, secrets_).isCurrent());
+
+    const std::vector<std::function<void(Project &)>> changes{
+        [](Project &project) { project.cluster = "other"; },
+        [](Project &project) { project.backup.path = "/other"; },
+        [](Project &project) { project.backup.s3.port = 9443; },
+        [](Project &project) { project.backup.encrypt = false; },
+        [](Project &project) { project.backup.second.type = RepositoryType::Posix; },
+        [](Project &project) { project.postgres.version = 99; },
+        [](Project &project) { project.postgres.databases[0].extensions << "vector"; },
+        [](Project &project) {
+            project.postgres.tablespaces.push_back({"cold", "/data2"});
+        },
+        [](Project &project) { project.packages.source = PackageSource::Custom; }};
+    for (std::size_t index = 0; index < changes.size(); ++index) {
+        Project edited = project_;
+        changes[index](edited);
+        EXPECT_TRUE(kitStatus(edited).projectChanged) << index;
+    }
     write(project_.backup.s3.caFile, "renewed CA");
-    EXPECT_TRUE(kitStatus(project_, secrets_).projectChanged);
+    EXPECT_TRUE(kitStatus(project_).projectChanged);
+}
+
+TEST_F(RecoveryKit, AChangedRepositorySecretIsKnownWithoutSecretsAfterwards)
+{
+    rememberKit(kit(), path_);
+    EXPECT_TRUE(compareKitSecrets(project_, {}).secretsChanged);
+    EXPECT_TRUE(kitStatus(project_).isCurrent()) << "an empty store proves no change";
+    secrets_.insert("backup/s3-key-secret", secret("rotated"));
+    compareKitSecrets(project_, secrets_);
+    EXPECT_TRUE(kitStatus(project_).secretsChanged && !kitStatus(project_).projectChanged);
 
     const QByteArray fingerprint = read(home_.filePath("howdah/kits/" + project_.id + ".json"));
     EXPECT_TRUE(fingerprint.contains("67108864")) << "the memory that each guess costs";
     EXPECT_FALSE(fingerprint.contains(secretMarker));
+    rememberKit(kit(), path_);
+    EXPECT_TRUE(kitStatus(project_).isCurrent());
+}
+
+TEST_F(RecoveryKit, AFingerprintOfAnEarlierReleaseIsNeitherCurrentNorOutOfDate)
+{
+    rememberKit(kit(), path_);
+    write(home_.filePath("howdah/kits/" + project_.id + ".json"),
+          R"({"saved": "2026-05-01T10:00:00Z", "file": "/safe/kit", "project": "9f86d081", "secrets": ""})");
+    const KitStatus status = compareKitSecrets(project_, secrets_);
+    EXPECT_TRUE(status.saved.isValid());
+    EXPECT_FALSE(status.isCurrent() || status.isOutOfDate());
 }
 
 TEST_F(RecoveryKit, TheRunbookHasPlaceholdersForEachRepositoryType)

@@ -10,7 +10,6 @@
 #include "ui/theme/icons.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/cell_delegate.h"
-#include "ui/widgets/chip.h"
 #include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
 
@@ -69,7 +68,6 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
       settings_(new QPushButton(icon(QStringLiteral("configure")), tr("&Settings…"))),
       head_(new SummaryHead({settings_, restore_, backUp_})),
       tests_(new RestoreTestBar),
-      kit_(new QWidget),
       list_(new QWidget),
       lanes_(new EventLanes({EventLane::Leader, EventLane::Backups, EventLane::Restorable})),
       model_(new BackupModel(this)),
@@ -81,7 +79,6 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
         changing->setProperty("changesHosts", true);
     body()->addWidget(head_);
     body()->addWidget(tests_);
-    addKitWarning();
 
     auto *time = new Card;
     time->fill(lanes_);
@@ -121,29 +118,6 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
     refresh();
 }
 
-void BackupView::addKitWarning()
-{
-    auto *chip = new ChipLabel;
-    chip->setChip(stateChip(State::Warning, tr("No recovery kit has been saved on this computer")));
-    chip->setToolTip(tr("A kit rebuilds the cluster if this computer and the hosts are lost."));
-    auto *save = new QPushButton(tr("Save recovery kit…"));
-    connect(save, &QPushButton::clicked, this, &BackupView::kitRequested);
-    auto *row = new QHBoxLayout(kit_);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(chip);
-    row->addStretch(1);
-    row->addWidget(save);
-    kit_->setObjectName(QStringLiteral("kitMissing"));
-    kit_->hide();
-    body()->addWidget(kit_);
-}
-
-void BackupView::setKitMissing(bool isMissing)
-{
-    isKitMissing_ = isMissing;
-    refresh();
-}
-
 void BackupView::setReadOnly(bool readOnly)
 {
     readOnly_ = readOnly;
@@ -164,7 +138,6 @@ void BackupView::refresh()
     backUp_->setToolTip(why);
     restore_->setEnabled(why.isEmpty() && any);
     restore_->setToolTip(why.isEmpty() && !any ? tr("No backups found") : why);
-    kit_->setVisible(isKitMissing_ && exists && !monitor.project().isForeign());
     list_->setVisible(exists && any);
     showSummary();
     tests_->refresh(monitor, readOnly_);

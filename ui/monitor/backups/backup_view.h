@@ -22,7 +22,6 @@ public:
     explicit BackupView(Workspace &workspace, QWidget *parent = nullptr);
 
     void setReadOnly(bool readOnly);
-    void setKitMissing(bool isMissing);
     void refresh();
 
 Q_SIGNALS:
@@ -30,24 +29,20 @@ Q_SIGNALS:
     void testRequested();
     /// To what was chosen on the page, UTC; invalid = nothing was.
     void restoreRequested(const QDateTime &moment);
-    void kitRequested();
     void settingsRequested(); ///< schedule, retention, repository
 
 private:
-    void addKitWarning();
     void showSummary();
     void showChosen();
     [[nodiscard]] QDateTime chosenMoment() const;
 
     Workspace &workspace_;
     bool readOnly_ = false;
-    bool isKitMissing_ = false;
     QPushButton *backUp_;
     QPushButton *restore_;
     QPushButton *settings_;
     SummaryHead *head_;
     RestoreTestBar *tests_;
-    QWidget *kit_;
     QWidget *list_;
     EventLanes *lanes_;
     BackupModel *model_;

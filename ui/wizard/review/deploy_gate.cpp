@@ -96,7 +96,7 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
                  false});
     }
     // Without buttons: these tasks follow the deployment, and a restart before it would stop writes for nothing.
-    for (const PlanWarning &warning : planWarnings(compared.project, compared.plan))
+    for (const PlanWarning &warning : planNotes(compared.plan))
         gate.items.push_back({State::Warning, warning.text, withTaskNames(labeledHint(warning.hint)), {}, false});
 }
 

@@ -164,6 +164,7 @@ void ReviewPage::makeShortcuts()
 void ReviewPage::showEvent(QShowEvent *event)
 {
     Page::showEvent(event);
+    workspace_.protection.refresh();
     if (!event->spontaneous())
         tabs_->setCurrentIndex(0);
 }

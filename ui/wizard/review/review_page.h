@@ -55,6 +55,7 @@ protected:
 private:
     void makeHead();
     [[nodiscard]] QWidget *makeSummaryTab();
+    [[nodiscard]] QWidget *makeProtectionCard();
     [[nodiscard]] QWidget *makeFilesTab();
     [[nodiscard]] QWidget *makeTree();
     void makeShortcuts();

@@ -4,8 +4,10 @@
 #include "core/plan/context.h"
 #include "core/record/cluster_record.h"
 #include "core/run/journal/time_left.h"
+#include "ui/document/protection_list.h"
 #include "ui/widgets/card.h"
 #include "ui/widgets/data_role.h"
+#include "ui/widgets/fitted_scroll_area.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/review/gate_list.h"
 #include "ui/wizard/review/item_view.h"
@@ -80,16 +82,45 @@ QWidget *ReviewPage::makeSummaryTab()
     reason_->setContentsMargins(12, 6, 12, 10);
     notes_->body()->addWidget(reason_);
 
+    auto *side = new QWidget;
+    auto *rows = new QVBoxLayout(side);
+    rows->setContentsMargins(0, 0, 0, 0);
+    rows->setSpacing(8);
+    rows->addWidget(notes_, 2);
+    rows->addWidget(makeProtectionCard(), 1);
+
     auto *tab = new QWidget;
     auto *layout = new QHBoxLayout(tab);
     layout->setContentsMargins(0, 8, 0, 0);
     layout->setSpacing(8);
     // The columns keep their widths whatever they contain.
-    for (Card *card : {summary, notes_})
-        card->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
-    layout->addWidget(summary, 2);
-    layout->addWidget(notes_, 1);
+    for (QWidget *column : std::initializer_list<QWidget *>{summary, side})
+        column->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
+    layout->addWidget(summary, 5);
+    layout->addWidget(side, 3);
     return tab;
+}
+
+QWidget *ReviewPage::makeProtectionCard()
+{
+    auto *list =
+        new ProtectionList(workspace_.protection, ProtectionList::Shape::Column, {TaskId::Check, TaskId::Deploy});
+    list->setBackgroundRole(QPalette::Base);
+    auto *scroll = new FittedScrollArea(list);
+    auto *card = new Card(tr("Protection"), this);
+    card->fill(scroll);
+    card->setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
+    const auto follow = [this, card, scroll] {
+        const Protection &protection = workspace_.protection.current();
+        card->setVisible(!protection.lines.empty());
+        card->setNote(summaryOf(protection));
+        card->setToolTip(protection.isFromCluster ? tr("As found in the running cluster")
+                                                  : tr("As planned in the project"));
+        scroll->setVisible(!protection.isMet());
+    };
+    connect(&workspace_.protection, &ProtectionWatch::changed, card, follow);
+    follow();
+    return card;
 }
 
 QWidget *ReviewPage::makeFilesTab()
@@ -162,6 +193,8 @@ QString ReviewPage::whyNoPlan() const
 void ReviewPage::refreshSummary()
 {
     const QString why = whyNoPlan();
+    // Protection yields to the blockers and warnings.
+    static_cast<QBoxLayout *>(notes_->parentWidget()->layout())->setStretch(1, gate_.items.empty() ? 6 : 1);
     // Without a plan, the blockers get the whole width.
     summaryView_->parentWidget()->setVisible(why.isEmpty() || gate_.items.empty() || workspace_.comparison.isRunning());
     if (!why.isEmpty()) {

@@ -1,4 +1,5 @@
 #include "core/preflight/backup/bucket_probe.h"
+#include "core/preflight/backup/deletion_result.h"
 #include "tests/support/fake_transport.h"
 #include "tests/unit/preflight/preflight_fixture.h"
 
@@ -65,6 +66,9 @@ TEST(BucketProbe, WritesReadsListsAndDeletes)
     EXPECT_EQ(items[0].verdict, Verdict::Ok) << items[0].text.toStdString();
     EXPECT_EQ(items[1].verdict, Verdict::Warning);
     EXPECT_TRUE(items[1].text.contains(QStringLiteral("versioning is disabled"))) << items[1].text.toStdString();
+    EXPECT_EQ(lastDeletionResult(world.project.id, world.project.backup).verdict, DeletionResult::Verdict::Unversioned);
+    world.project.backup.s3.bucket = QStringLiteral("another");
+    EXPECT_EQ(lastDeletionResult(world.project.id, world.project.backup).verdict, DeletionResult::Verdict::Untested);
 }
 
 TEST(BucketProbe, TellsWhetherBackupsSurviveTheKey)
@@ -79,6 +83,8 @@ TEST(BucketProbe, TellsWhetherBackupsSurviveTheKey)
         const std::vector<PreflightItem> items = world.probe();
         ASSERT_EQ(items.size(), 2U);
         EXPECT_EQ(items[1].verdict, mayEnd ? Verdict::Warning : Verdict::Ok) << items[1].text.toStdString();
+        EXPECT_EQ(lastDeletionResult(world.project.id, world.project.backup).verdict,
+                  mayEnd ? DeletionResult::Verdict::KeyDeletes : DeletionResult::Verdict::Protected);
     }
 }
 

@@ -6,12 +6,14 @@
 #include "tests/support/ui/samples.h"
 #include "tests/unit/ui/monitor/history_sample.h"
 #include "tests/unit/ui/monitor/live_sample.h"
+#include "ui/monitor/alerts/protection_summary.h"
 #include "ui/monitor/alerts/watch_panel.h"
 #include "ui/monitor/backups/backup_view.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/monitor/view_switch.h"
 
 #include <QJsonDocument>
+#include <QToolButton>
 
 namespace howdah::test {
 
@@ -60,9 +62,7 @@ Scene backups(const QString &name, const std::function<Project()> &project, cons
                 LiveSample sample(project());
                 bend(sample);
                 sample.showIn(*workspace);
-                auto *view = new ui::BackupView(*workspace);
-                view->setKitMissing(name.endsWith("failing"));
-                return view;
+                return new ui::BackupView(*workspace);
             }};
 }
 
@@ -213,6 +213,10 @@ std::vector<Scene> monitorScenes()
              return page;
          }},
         scene("monitor-healthy", monitoredProject, plain),
+        scene("monitor-protection", monitoredProject, plain,
+              [](ui::MonitorPage &page) {
+                  page.findChild<ui::ProtectionSummary *>()->findChild<QToolButton *>()->click();
+              }),
         scene("monitor-pooler", pooledProject, runsEndpoints),
         scene(
             "monitor-pooler-trouble", pooledProject,

@@ -8,6 +8,7 @@
 #include "ui/window/kit/open_kit_dialog.h"
 #include "ui/window/kit/save_kit_dialog.h"
 #include "ui/window/main_window.h"
+#include "ui/wizard/review/review_page.h"
 
 #include <gtest/gtest.h>
 
@@ -112,33 +113,42 @@ TEST_F(KitDialogs, TheStartPageLeadsFromAKitToARebuild)
     EXPECT_EQ(project.hosts[0].address, "10.2.0.1");
 }
 
-TEST_F(KitDialogs, AProjectWithAnOutdatedKitShowsAReminder)
+TEST_F(KitDialogs, ProtectionOffersAKitUntilOneIsSaved)
 {
-    rememberKit(kit(), kitFile_);
-    project_.backup.retainDays = 35;
-    ASSERT_TRUE(saveProject(project_, projectFile_));
-    ui::RecentProjects recent(folder_.filePath("recent.ini"));
-    ui::MainWindow window(noAccess(), recent);
-    window.openProject(projectFile_);
-    ASSERT_TRUE(waitUntil([&] { return window.findChild<QWidget *>("kitReminder") != nullptr; }));
-    window.findChild<QWidget *>("kitReminder")->findChild<QPushButton *>()->click();
-    EXPECT_NE(window.findChild<ui::SaveKitDialog *>(), nullptr);
-}
-
-TEST_F(KitDialogs, BackupsWarnsUntilAKitIsSaved)
-{
-    project_.id = newProject().id;
     ASSERT_TRUE(saveProject(project_, projectFile_));
     ui::RecentProjects recent(folder_.filePath("recent.ini"));
     ui::MainWindow window(noAccess(), recent);
     window.openProject(projectFile_);
     ASSERT_TRUE(waitUntil([&] { return window.hasProject(); }));
-    window.workspace().monitor.replay(project_, {});
-    const auto *warning = window.findChild<QWidget *>("kitMissing");
-    ASSERT_TRUE(waitUntil([&] { return !warning->isHidden(); }));
-    warning->findChild<QPushButton *>()->click();
+    auto *offer = window.findChild<ui::ReviewPage *>()->findChild<QAbstractButton *>("recovery-kit");
+    ASSERT_FALSE(offer->isHidden());
+    offer->click();
+    ASSERT_TRUE(waitUntil([&] { return window.findChild<ui::SaveKitDialog *>() != nullptr; }));
+    rememberKit(kit(), kitFile_);
     Q_EMIT window.findChild<ui::SaveKitDialog *>()->saved();
-    EXPECT_TRUE(warning->isHidden());
+    EXPECT_TRUE(offer->isHidden());
+}
+
+TEST_F(KitDialogs, TheWizardEndsWithTheFirstKit)
+{
+    ui::RecentProjects recent(folder_.filePath("recent.ini"));
+    ui::MainWindow window(noAccess(), recent);
+    window.begin(project_);
+    const auto asksAfter = [&](const ui::DeploymentEnd &end) {
+        delete window.findChild<ui::SaveKitDialog *>();
+        const auto compared = std::make_shared<ui::ComparedPlan>();
+        compared->project = project_;
+        window.goTo(ui::Step::Deploy);
+        window.workspace().deployment.replay(compared, {}, end);
+        return window.findChild<ui::SaveKitDialog *>() != nullptr;
+    };
+    ui::DeploymentEnd verified;
+    verified.left.emplace();
+    verified.status.emplace().leader = "pg1";
+    EXPECT_FALSE(asksAfter({}));
+    EXPECT_TRUE(asksAfter(verified));
+    rememberKit(kit(), kitFile_);
+    EXPECT_FALSE(asksAfter(verified));
 }
 
 } // namespace

@@ -1,6 +1,6 @@
 #include "tests/unit/ui/monitor/live_sample.h"
 #include "tests/unit/ui/window/main_window_fixture.h"
-#include "ui/monitor/alerts/alerting_note.h"
+#include "ui/monitor/alerts/protection_summary.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/window/locator.h"
@@ -97,19 +97,21 @@ TEST_F(MenusTest, WhileMonitorIsClosedNothingIsAskedOfTheClusterAndTheMenuSaysWh
     EXPECT_TRUE(menu("Cluster")->toolTipsVisible());
 }
 
-TEST_F(MenusTest, MonitorLinksToAlertingUntilItIsConfigured)
+TEST_F(MenusTest, ProtectionLeadsToAlertingWhichThenHasMenuEntries)
 {
     window_.begin(sampleProject());
     window_.showMonitor();
-    const auto *note = window_.findChild<ui::AlertingNote *>();
-    ASSERT_TRUE(note->isVisible());
+    LiveSample(window_.workspace().document.project()).showIn(window_.workspace());
     EXPECT_FALSE(action("Send a test alert…")->isVisible());
-    note->findChild<QAbstractButton *>()->click();
-    EXPECT_TRUE(window_.findChild<ui::AlertingPage *>()->isVisible());
+    const auto *summary = window_.findChild<ui::ProtectionSummary *>();
+    summary->findChild<QAbstractButton *>()->click();
+    auto *link = summary->panel()->findChild<QAbstractButton *>("alerts");
+    ASSERT_TRUE(link->isVisible());
+    link->click();
+    EXPECT_TRUE(waitUntil([&] { return window_.findChild<ui::AlertingPage *>()->isVisible(); }));
 
     window_.workspace().document.edit("On", {}, [](Project &project) { project.monitoring.prometheus = true; });
     window_.showMonitor();
-    EXPECT_FALSE(note->isVisible());
     action("Send a test alert…")->trigger();
     auto *test = window_.findChild<ui::TestAlertDialog *>();
     ASSERT_TRUE(test != nullptr && test->isVisible());

@@ -344,12 +344,25 @@ TEST_F(ReviewPages, WarningsThatNeedNoAcceptanceAreListed)
                               {{"pg1", {}, "bucket", Verdict::Warning, "versioning is off", {}}},
                               QDateTime::currentDateTimeUtc()});
     workspace->comparison.show(comparedWith(*workspace, bareFacts(project)));
-    EXPECT_TRUE(says("lb1 is the only load balancer"));
     EXPECT_TRUE(says("Versioning is off"));
     EXPECT_FALSE(says("No blockers or warnings"));
     EXPECT_TRUE(page.canDeploy());
     workspace->document.edit("Bucket", {}, [](Project &edited) { edited.backup.s3.bucket = "another"; });
     EXPECT_FALSE(says("Versioning is off"));
+}
+
+TEST_F(ReviewPages, ProtectionFollowsTheProjectAndBlocksNothing)
+{
+    const auto setMode = [&](SynchronousMode mode) {
+        workspace->document.edit("Mode", {}, [&](Project &edited) { edited.patroni.synchronousMode = mode; });
+    };
+    const auto *action = page.findChild<QAbstractButton *>("commits");
+    setMode(SynchronousMode::On);
+    EXPECT_TRUE(action->isHidden());
+    setMode(SynchronousMode::Off);
+    EXPECT_FALSE(action->isHidden());
+    workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
+    EXPECT_TRUE(page.canDeploy());
 }
 
 TEST_F(ReviewPages, AComparisonSupersedesOnlyWhatItChecksAgain)
