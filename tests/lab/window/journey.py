@@ -145,6 +145,15 @@ class Journey:
         self.deploying.append(time.time())
         p.picture(self.work / "done.png")
         self.tell("the cluster is deployed, healthy and verified")
+        kit = self.work / "journey.howdah-kit"
+        kit.unlink(missing_ok=True)
+        p.write("File", str(kit))
+        for field in ("Passphrase", "Repeat passphrase"):
+            p.write(field, "correct-horse-battery")
+        p.press("Save kit")
+        p.await_text("Saved and verified", 60)
+        p.press("Close")
+        self.tell("the wizard has saved the first recovery kit")
 
     def close(self):
         self.person.menu("File", "Quit")

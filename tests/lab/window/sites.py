@@ -91,6 +91,8 @@ def rebuild(person, picture, cluster, peer, reopen):
     person.press("Deploy…")
     person.press("Deploy now")
     person.await_success(300)
+    if person.sees("The recovery kit is one encrypted file", 2):  # only on the Deploy page
+        person.press("Cancel")
     person.await_text("lag 0", 120)
 
 
