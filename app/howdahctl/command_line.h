@@ -109,7 +109,7 @@ int runConnect(const CommonOptions &common, const ConnectOptions &options);
 /// Prints the report for audits as HTML; also where hosts do not answer, then with exit code 3.
 int runReport(const CommonOptions &common, int days);
 int runImport(const CommonOptions &common, const ImportOptions &options);
-/// `preset`: a value of patroni.failover_preset; "" = the default for new projects.
+/// `preset`: a value of patroni.failover_preset; "" = the default.
 int runNew(const QString &output, const QString &preset);
 
 } // namespace howdah::ctl

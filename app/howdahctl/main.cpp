@@ -129,7 +129,7 @@ int main(int argc, char **argv)
         "Also renew the keys and certificates of all hosts (same as renew without --host)");
     arguments.text(
         deploy, "--confirm", common.confirm,
-        "Cluster name, to confirm the plan and the loss of all data on the disks that the project allows to be wiped",
+        "Cluster name, to confirm the plan and every loss that it lists, such as a wiped disk or a former default",
         clusterKind);
     deploy->add_flag("--overwrite", common.overwrite,
                      "Deploy even if that undoes later deployments of other users, or restores a rotated password");

@@ -109,7 +109,10 @@ Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &host
     takePatroni(*primary, hosts, adoption);
     addAdoptionNotes(*primary, hosts, adoption);
     for (const Finding &finding : validate(project)) {
-        if (finding.severity == Severity::Problem)
+        if (finding.rule == QLatin1String(backupUnansweredRule)
+            || finding.rule == QLatin1String(alertingUnansweredRule))
+            adoption.notes << AdoptText::tr("Before you deploy: %1").arg(finding.hint);
+        else if (finding.severity == Severity::Problem)
             adoption.obstacles.push_back(
                 refusal("invalid-setting", finding.field + QStringLiteral(": ") + finding.text, finding.hint));
     }

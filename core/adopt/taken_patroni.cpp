@@ -1,6 +1,7 @@
 #include "core/adopt/adoption_parts.h"
 
 #include "core/plan/context.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/project/availability/patroni_keys.h"
 
 #include <QSet>
@@ -67,6 +68,9 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
                               .arg(project.etcdUnit())
                               .arg(project.etcd.clientPort)
                               .arg(project.etcd.peerPort);
+    adoption.notes << AdoptText::tr(
+        "A leader whose server or disk hangs for 40 s will be stopped, and a replica promoted. "
+        "To prevent this, set patroni.self_fencing to false.");
     const FoundPatroni &old = primary.server.patroni;
     if (old.unit.isEmpty())
         return;
@@ -80,6 +84,7 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
                                   "choose another name: howdahctl adopt --cluster NAME.")));
     takeMembers(old, hosts, adoption);
     const SynchronousMode waited = project.patroni.synchronousMode; // also where that was set past Patroni
+    applyPreset(FailoverPreset::None, project.patroni);             // for the keys that its configuration omits
     project.patroni = liveSettings(project.patroni, old.config);
     project.patroni.synchronousMode = std::max(waited, project.patroni.synchronousMode);
     adoption.notes << AdoptText::tr(

@@ -40,6 +40,8 @@ void takeContents(const FoundServer &server, Project &project)
 {
     PostgresSettings &postgres = project.postgres;
     takeDatabases(server.databases, project);
+    postgres.privateDatabases = false;    // applications may connect through PUBLIC
+    postgres.statementStatistics = false; // the server keeps its own libraries and extensions
     postgres.logicalSlots = server.logicalSlots;
     postgres.dataChecksums = server.settings.value(QStringLiteral("data_checksums")) == QLatin1String("on");
     // The one that new members have to be given.
@@ -57,11 +59,14 @@ bool fitsProject(const FoundServer &server, const QString &value)
 }
 
 /// What somebody has set, and what Howdah would: a take-over tunes nothing.
-void takeParameters(const FoundServer &server, Adoption &adoption)
+void takeParameters(const FoundHost &primary, Adoption &adoption)
 {
+    const FoundServer &server = primary.server;
     Project &project = adoption.project;
     QMap<QString, QString> &parameters = project.postgres.parameters;
-    for (const QString &name : server.ownSettings + tunedParameters({}, project.postgres).keys()) {
+    const ServerBuild build{project.postgres.version};
+    for (const QString &name :
+         server.ownSettings + tunedParameters({.cores = primary.facts.cores}, project.postgres, build).keys()) {
         if (server.settings.contains(name) && fitsProject(server, server.settings[name]))
             parameters.insert(name, server.settings[name]);
     }
@@ -99,7 +104,7 @@ void takeServer(const FoundHost &primary, Adoption &adoption)
 {
     takeContents(primary.server, adoption.project);
     takePrograms(primary, adoption);
-    takeParameters(primary.server, adoption);
+    takeParameters(primary, adoption);
 }
 
 } // namespace howdah

@@ -11,9 +11,10 @@ namespace howdah {
 
 /// What is gone for good once an act has run, and what is known of it.
 struct Loss {
-    QString what;           ///< "everything on /dev/vdb of pg1"; the same words as long as it is the same loss
-    QStringList facts{};    ///< a line each: "serial S4EWNX0R", "system identifier 7571480632148795411"
-    bool hasCommits = true; ///< false for what has no committed data, such as open transactions or services
+    QString what;                 ///< "everything on /dev/vdb of pg1"; the same words as long as it is the same loss
+    QStringList facts{};          ///< a line each: "serial S4EWNX0R", "system identifier 7571480632148795411"
+    bool hasCommits = true;       ///< false for what has no committed data, such as open transactions or services
+    bool isFormerDefault = false; ///< a setting that a newer Howdah changes by itself
     bool operator==(const Loss &) const = default;
 };
 

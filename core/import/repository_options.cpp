@@ -138,7 +138,10 @@ void takeRepository(const ForeignOptions &given, Gathered &gathered)
     options.peek("path").mark();
     if (!path.isEmpty())
         backup.path = path;
-    backup.encrypt = options.is("cipher-type", "aes-256-cbc", "none");
+    if (!options.is("cipher-type", "aes-256-cbc", "none"))
+        gathered.notes << ImportText::tr(
+            "The existing backups are not encrypted, but new ones will be, so set a new "
+            "backup.path. To read the existing ones instead, set backup.encrypt to false.");
     gathered.secrets.keep(QLatin1String(secret_name::repositoryCipher), options.secret("cipher-pass"));
     options.number("retention-diff", backup.retainDifferential);
     if (options.is("retention-full-type", "time", "count"))

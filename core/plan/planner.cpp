@@ -12,6 +12,7 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 #include "core/plan/recipes/company_ca_recipe.h"
+#include "core/plan/recipes/former_values.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/metrics/metrics_recipe.h"
 #include "core/plan/recipes/os/huge_pages_recipe.h"
@@ -281,7 +282,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         request.postgresPort = project.postgres.port;
         request.settings = true;
         request.databases.emplace();
-        for (const Database &database : project.postgres.databases) {
+        for (const Database &database : deployedDatabases(project.postgres)) {
             if (!database.extensions.isEmpty())
                 *request.databases << database.name;
         }
@@ -393,6 +394,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planAlerting(context, builder);
     Plan whole = builder.finish(redactor);
     guardPrivilegedAccess(context, whole);
+    guardFormerValues(context, whole);
     protectClientsFromRestarts(context, whole);
     return whole;
 }

@@ -34,6 +34,8 @@ QSet<QString> allExtensions(const PostgresSettings &postgres)
     QSet<QString> all(postgres.extensions.begin(), postgres.extensions.end());
     for (const Database &database : postgres.databases)
         all += QSet<QString>(database.extensions.begin(), database.extensions.end());
+    if (postgres.statementStatistics)
+        all << QStringLiteral("pg_stat_statements");
     return all;
 }
 
@@ -95,10 +97,9 @@ QStringList preloadedLibraries(const PostgresSettings &postgres, const QStringLi
 
 QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSettings &postgres, const ServerBuild &build)
 {
-    const bool isScaled = postgres.tuning == Tuning::Scaled;
     const bool timescale = allExtensions(postgres).contains(QStringLiteral("timescaledb"));
     const int cores = std::max(1, size.cores);
-    const int perGather = std::clamp((cores + 1) / 2, 1, isScaled ? 8 : cores);
+    const int perGather = std::clamp((cores + 1) / 2, 1, 8);
     const qint64 memory = std::max(size.memory, 256 * megabyte);
     const qint64 sharedBuffers = memory / 4;
     // A quarter of the memory shared out over the connections and each one's parallel workers.
@@ -132,6 +133,7 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
         {QStringLiteral("log_checkpoints"), QStringLiteral("on")},
         {QStringLiteral("log_lock_waits"), QStringLiteral("on")},
         {QStringLiteral("log_autovacuum_min_duration"), QStringLiteral("1min")},
+        {QStringLiteral("log_parameter_max_length"), QStringLiteral("0")}, // bind values can be personal data
         {QStringLiteral("log_line_prefix"), QStringLiteral("%m [%p] %q%u@%d ")},
         {QStringLiteral("wal_level"),
          postgres.logicalSlots.empty() ? QStringLiteral("replica") : QStringLiteral("logical")},
@@ -146,8 +148,9 @@ QMap<QString, QString> tunedParameters(const HostSize &size, const PostgresSetti
         parameters.insert(QStringLiteral("timescaledb.telemetry_level"), QStringLiteral("off"));
     }
     addCron(postgres, parameters);
-    if (isScaled)
-        addScaledParameters(size, build, parameters);
+    addScaledParameters(size, build, parameters);
+    if (postgres.statementStatistics) // DDL can contain passwords
+        parameters.insert(QStringLiteral("pg_stat_statements.track_utility"), QStringLiteral("off"));
 
     // The slot of a member that is away must not fill the leader's disk. Past this, the member needs the archive, or is copied anew; a subscriber
     // would be lost.

@@ -109,10 +109,15 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
         items.problem(host, "plan", error.what, error.hint);
     }
     for (const Step &step : wanted.steps) {
-        for (const Loss &loss : step.losses())
-            items.warning(
-                step.host, "wipe", PreflightText::tr("the deployment DESTROYS %1").arg(loss.what),
-                PreflightText::tr("disks.allow_wipe permits erasing this disk; remove the entry to keep the data"));
+        for (const Loss &loss : step.losses()) {
+            if (loss.hasCommits)
+                items.warning(
+                    step.host, "wipe", PreflightText::tr("the deployment DESTROYS %1").arg(loss.what),
+                    PreflightText::tr("disks.allow_wipe permits erasing this disk; remove the entry to keep the data"));
+            else
+                items.warning(step.host, "plan", PreflightText::tr("the deployment gives up %1").arg(loss.what),
+                              loss.facts.join(u' '));
+        }
     }
     tellOwnPasswords(input, wanted, items);
     for (const Step &step : wanted.steps) {

@@ -1,7 +1,5 @@
 #include "core/project/project.h"
 
-#include "core/project/layout/restore_test_names.h"
-
 #include <QUuid>
 
 #include <algorithm>
@@ -81,9 +79,6 @@ Project newProject()
 {
     Project project;
     project.id = QUuid::createUuid().toString(QUuid::WithoutBraces);
-    // Not the default of the format: what earlier projects back up to is not encrypted, and cannot be afterwards.
-    project.backup.encrypt = true;
-    project.backup.test.schedule = QLatin1String(weeklyRestoreTest);
     return project;
 }
 

@@ -14,7 +14,7 @@
 
 namespace howdah {
 
-/// What the DBA wants: the whole content of a project file, as plain values with the defaults of a new project.
+/// What the DBA wants: the whole content of a project file, as plain values. Their initializers are the only defaults.
 /// No secrets in here, ever: they live in a SecretStore under the project's id (see required_secrets.h).
 
 /// Each role has a row in the table of services.h.
@@ -145,15 +145,9 @@ enum class Listen {
     All      ///< at every address that a host has, also at one that moves among them
 };
 
-/// The formulas of the computed parameters.
-enum class Tuning {
-    Basic, ///< those of release 0.9
-    Scaled ///< they also suit hosts with many cores; in new projects
-};
-
 struct PostgresSettings {
-    int version = 0;     ///< major; 0 = what the package source offers
-    int pgdgVersion = 0; ///< what PGDG is asked for if `version` is 0; 0 = the version that the platform table names
+    int version = 0;      ///< major; 0 = what the package source offers
+    int pgdgVersion = 18; ///< what PGDG is asked for if `version` is 0; 0 = the version that the platform table names
     int port = 5432;
     QString
         dataParent; ///< absolute; data in <dataParent>/data_<cluster>. "" = home of postgres as the OS family has it
@@ -176,12 +170,12 @@ struct PostgresSettings {
     QString tempParent{}; ///< absolute; holds the tablespace for temporary files. "" = in the data directory
     std::vector<Tablespace> tablespaces{};
     std::vector<DatabaseUser> users{};
-    bool privateDatabases = false; ///< PUBLIC cannot connect to the project's databases; on in new projects
+    bool privateDatabases = true; ///< PUBLIC cannot connect to the project's databases
     LdapSettings ldap{};
     QString
         tablespaceCluster{}; ///< the name in the tablespaces' directories, which two sites share; "" = this cluster's
-    Tuning tuning = Tuning::Basic;
-    bool hugePages = false; ///< the kernel provides huge pages for the shared memory of each member
+    bool hugePages = false;  ///< the kernel provides huge pages for the shared memory of each member
+    bool statementStatistics = true; ///< pg_stat_statements is preloaded, and created in the database postgres
     [[nodiscard]] bool mayStop(const QString &host, const QString &cluster) const;
     bool operator==(const PostgresSettings &) const = default;
 };
@@ -207,19 +201,19 @@ enum class FailsafeMode { Unmanaged, Off, On };
 struct PatroniSettings {
     int restPort = 8008;
     int ttl = 30;                          ///< seconds; ≥ 20
-    int loopWait = 10;                     ///< seconds; loopWait + 2·retryTimeout ≤ ttl
+    int loopWait = 5;                      ///< seconds; loopWait + 2·retryTimeout ≤ ttl
     int retryTimeout = 10;                 ///< seconds
     qint64 maximumLagOnFailover = 1048576; ///< bytes
     SynchronousMode synchronousMode = SynchronousMode::Off;
     WatchdogMode watchdog = WatchdogMode::Automatic; ///< restarts the host of a leader whose Patroni hangs
     ForeignPatroni foreign{};
     /// Seconds that a crashed leader may take to restart before a failover. Absent: unmanaged; Patroni's default is 300.
-    std::optional<int> primaryStartTimeout{};
-    FailsafeMode failsafeMode = FailsafeMode::Unmanaged;
+    std::optional<int> primaryStartTimeout = 25;
+    FailsafeMode failsafeMode = FailsafeMode::On;
     bool quorumCommit = false; ///< with synchronousMode: any replicas may confirm a commit
     std::optional<int>
         synchronousNodeCount{}; ///< replicas that confirm a commit. Absent: unmanaged; Patroni's default is 1
-    bool selfFencing = false;   ///< the member check fences a leader that hangs; on in new projects
+    bool selfFencing = true;    ///< the member check fences a leader that hangs
     bool operator==(const PatroniSettings &) const = default;
 };
 
@@ -275,7 +269,7 @@ struct RepositorySettings {
     AzureSettings azure;
     SftpSettings sftp;
     QString path = QStringLiteral("/pgbackrest"); ///< inside the store, or on every host (a shared mount)
-    bool encrypt = false;                         ///< aes-256-cbc with a generated passphrase
+    bool encrypt = true;                          ///< aes-256-cbc with a generated passphrase
     int retainDays = 7;                           ///< how far back a restore can go, once so many have passed
     int retainDifferential = 14;
     QString fullSchedule = QStringLiteral("Sun *-*-* 01:00:00"); ///< systemd OnCalendar; "" = none
@@ -297,12 +291,12 @@ struct RecoveryTarget {
 };
 
 struct RestoreTestSettings {
-    QString schedule;                              ///< systemd OnCalendar; "" = no timer. New projects get a weekly one
+    QString schedule = QStringLiteral("Sun *-*-* 05:00:00"); ///< systemd OnCalendar; "" = no timer
     QString host;                                  ///< "" = a member that has enough space, preferably a replica
     QString sql;                                   ///< run after pg_amcheck; an error fails the test
     QString database = QStringLiteral("postgres"); ///< in which `sql` runs
     QString directory{};                           ///< for the restored data; "" = next to the member's
-    int timeLimitMinutes = 7200;                   ///< for each repository; new projects get a day
+    int timeLimitMinutes = 1440;                   ///< for each repository
     bool operator==(const RestoreTestSettings &) const = default;
 };
 
@@ -335,6 +329,7 @@ struct BackupSettings : RepositorySettings {
     int serverPort = 8432;            ///< of pgBackRest's TLS server, with fromReplica
     QMap<QString, QString> options{}; ///< see backup_options.h
     int restoreObjectiveMinutes = 0;  ///< 0 = none
+    bool isDeclined = false;          ///< the user chose the type None; without this, None is an open question
     bool operator==(const BackupSettings &) const = default;
 };
 
@@ -419,6 +414,7 @@ struct MonitoringSettings {
     bool heartbeat = false; ///< a URL is called every minute while monitoring works
     QString caFile;         ///< local PEM file that verifies the SMTP server and the webhook; "" = the hosts' own trust
     MonitoringPorts ports;
+    bool isDeclined = false; ///< the user chose to have neither `prometheus` nor `scrapers`
     bool operator==(const MonitoringSettings &) const = default;
 };
 

@@ -19,6 +19,10 @@ struct Finding {
     bool operator==(const Finding &) const = default;
 };
 
+/// Backups and alerting have no default, so a project that Howdah has derived can have these two problems.
+inline constexpr auto backupUnansweredRule = "backup-unanswered";
+inline constexpr auto alertingUnansweredRule = "alerting-unanswered";
+
 /// Every rule that needs the project alone. Pure; problems first, in the order of the file.
 [[nodiscard]] std::vector<Finding> validate(const Project &project);
 

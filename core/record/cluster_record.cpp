@@ -141,8 +141,10 @@ ClusterRecord withState(const std::optional<ClusterRecord> &record, const Deploy
     for (RecordedChange &change : stamp.settings)
         change.exactBefore = exactText(replaced.value(change.key).value);
     next.project = state.project;
-    if (state.managed)
+    if (state.managed) {
         next.managed = state.managed;
+        next.hasFormerDefaults = false;
+    }
     if (record && stamp.settings.empty() && stamp.secrets.empty()) {
         next.revisions.back().finished = next.latest().finished || stamp.finished;
         return next;

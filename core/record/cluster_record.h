@@ -41,6 +41,9 @@ struct ClusterRecord {
     std::vector<Revision> revisions; ///< oldest first; never empty
     /// See core/plan/recipes/patroni/managed_settings.h. Absent in the record of an earlier release.
     std::optional<QStringList> managed{};
+    /// The last deployment had a project of format 1. `project` states that format's defaults, with which the cluster runs.
+    bool hasFormerDefaults = false;
+    bool wasOfFormat1 = false; ///< any deployment had such a project, so somebody may still have the file
     bool operator==(const ClusterRecord &) const = default;
 
     [[nodiscard]] const Revision &latest() const { return revisions.back(); }
@@ -55,7 +58,7 @@ struct DeployedState {
     Project project;                      ///< a sharedProject()
     Secrets secrets;                      ///< those whose older values must not come back
     Secrets replaced{};                   ///< the previous values of those that are being rotated
-    std::optional<QStringList> managed{}; ///< absent = as recorded
+    std::optional<QStringList> managed{}; ///< absent = as recorded: this is not a deployment
 };
 
 inline constexpr auto recordsDirectory = "/var/lib/howdah/clusters";

@@ -108,8 +108,13 @@ ProjectOrigin originOf(const QString &projectId, const QString &file)
     const QFileInfo saved(origin.file);
     if (!isInGitCheckout(saved))
         return origin;
-    for (const QByteArray &version : committedVersions(saved))
+    for (const QByteArray &version : committedVersions(saved)) {
         origin.versions << digestOfVersion(parseProject(version, file));
+        // An earlier release deployed a format 1 file with other defaults.
+        if (const QString former = digestOfVersion(parseDeployedProject(version, file));
+            former != origin.versions.last())
+            origin.versions << former;
+    }
     // A pipeline's shallow clone has no history to show, and its computer differs from run to run.
     if (!origin.versions.isEmpty() && origin.versions.first() == digestOfVersion(loadProject(origin.file))
         && gitOutput(saved, {QStringLiteral("rev-parse"), QStringLiteral("--is-shallow-repository")}) == "true\n")

@@ -65,9 +65,22 @@ void putAtDepth(YamlValue &map, const PlacedSetting &setting, qsizetype depth, b
 
 QMap<QString, PlacedSetting> placedSettings(const Project &project)
 {
+    return placedSettings(projectDocument(project));
+}
+
+QMap<QString, PlacedSetting> placedSettings(const YamlValue &document)
+{
     QMap<QString, PlacedSetting> settings;
-    collectSettings(projectDocument(project), {}, settings);
+    collectSettings(document, {}, settings);
     return settings;
+}
+
+QMap<QString, QString> settingTexts(const QMap<QString, PlacedSetting> &placed)
+{
+    QMap<QString, QString> texts;
+    for (auto it = placed.cbegin(); it != placed.cend(); ++it)
+        texts.insert(it.key(), it->item == it->value.text ? QStringLiteral("listed") : flowText(it->value));
+    return texts;
 }
 
 QMap<QString, PlacedSetting> sharedSettings(Project shared)

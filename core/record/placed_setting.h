@@ -14,8 +14,12 @@ struct PlacedSetting {
 
 /// By the keys of ProjectSettings.
 [[nodiscard]] QMap<QString, PlacedSetting> placedSettings(const Project &project);
+[[nodiscard]] QMap<QString, PlacedSetting> placedSettings(const YamlValue &document);
 /// Only those that settingsOf() has.
 [[nodiscard]] QMap<QString, PlacedSetting> sharedSettings(Project shared);
+
+/// As ProjectSettings has them.
+[[nodiscard]] QMap<QString, QString> settingTexts(const QMap<QString, PlacedSetting> &placed);
 
 void putSetting(YamlValue &document, const PlacedSetting &setting);
 void removeSetting(YamlValue &document, const PlacedSetting &setting);

@@ -36,11 +36,7 @@ void keepOwnAccess(const Project &ours, Project &merged)
 
 ProjectSettings settingsOf(Project shared)
 {
-    const QMap<QString, PlacedSetting> placed = sharedSettings(std::move(shared));
-    ProjectSettings settings;
-    for (auto it = placed.cbegin(); it != placed.cend(); ++it)
-        settings.insert(it.key(), it->item == it->value.text ? QStringLiteral("listed") : flowText(it->value));
-    return settings;
+    return settingTexts(sharedSettings(std::move(shared)));
 }
 
 QString digestOf(ProjectSettings settings)

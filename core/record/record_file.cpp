@@ -3,6 +3,7 @@
 #include "core/project/file/project_file.h"
 #include "core/record/cluster_record.h"
 #include "core/record/record_text.h"
+#include "core/record/revision_upgrade.h"
 #include "core/record/shared_project.h"
 
 #include <QJsonDocument>
@@ -60,9 +61,9 @@ std::vector<Revision> revisionsFromJson(const QJsonArray &list)
 }
 
 /// The id names local files, and the addresses are passed to SSH.
-Result<Project> recordedProject(const QString &text, const QString &cluster)
+Result<Project> recordedProject(const QByteArray &text, const QString &cluster)
 {
-    const Result<Project> read = parseProject(text.toUtf8(), QStringLiteral("project"));
+    const Result<Project> read = parseDeployedProject(text, QStringLiteral("project"));
     if (!read)
         return fail(ErrorKind::Parse, RecordText::tr("it is damaged, or was written by a newer version of Howdah (%1)")
                                           .arg(shortLine(read.error().what)));
@@ -102,6 +103,8 @@ QByteArray formatRecord(const ClusterRecord &record)
                      {QStringLiteral("revisions"), revisions}};
     if (record.managed)
         json.insert(u"managed", QJsonArray::fromStringList(*record.managed));
+    if (record.wasOfFormat1)
+        json.insert(u"former_defaults", record.hasFormerDefaults);
     return QJsonDocument(json).toJson(QJsonDocument::Compact) + '\n';
 }
 
@@ -114,10 +117,17 @@ Result<ClusterRecord> parseRecord(const QByteArray &text, const QString &cluster
     ClusterRecord record{{}, json[u"salt"].toString(), {}, revisionsFromJson(json[u"revisions"].toArray())};
     if (format != recordFormat || record.salt.isEmpty() || record.revisions.empty())
         return fail(ErrorKind::Parse, RecordText::tr("it is damaged"));
-    const Result<Project> project = recordedProject(json[u"project"].toString(), cluster);
+    const QByteArray projectText = json[u"project"].toString().toUtf8();
+    const Result<Project> project = recordedProject(projectText, cluster);
     if (!project)
         return fail(project.error());
     record.project = *project;
+    record.hasFormerDefaults = json[u"former_defaults"].toBool();
+    record.wasOfFormat1 = json.contains(u"former_defaults");
+    if (projectText.startsWith("howdah: 1\n")) { // as every release of that format wrote it
+        record.hasFormerDefaults = record.wasOfFormat1 = true;
+        upgradeRevisions(projectText, record.revisions);
+    }
     const QJsonObject secrets = json[u"secrets"].toObject();
     for (auto secret = secrets.constBegin(); secret != secrets.constEnd(); ++secret)
         record.secrets.insert(secret.key(), secret.value().toString());

@@ -76,6 +76,11 @@ std::optional<RevertLimit> limitOfChange(const RecordedChange &change, const Pro
         return limit(Kind::Role, RecordText::tr("User %1 may get a new password."));
     if (removes && (list == u"postgres.extensions" || list == u"packages.extra"))
         return limit(Kind::Package, RecordText::tr("The packages of %1 stay installed."));
+    if (change.key == u"patroni.failover_preset" && !earlier.patroni.primaryStartTimeout)
+        return RevertLimit{
+            Kind::Unmanaged, change.key,
+            RecordText::tr(
+                "primary_start_timeout and failsafe_mode become unmanaged, so the cluster keeps their values.")};
     if ((change.key == u"patroni.synchronous_node_count" && !earlier.patroni.synchronousNodeCount)
         || (change.key == u"patroni.primary_start_timeout" && !earlier.patroni.primaryStartTimeout)
         || (change.key == u"patroni.failsafe_mode" && earlier.patroni.failsafeMode == FailsafeMode::Unmanaged))

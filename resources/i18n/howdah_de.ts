@@ -828,10 +828,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>version %1</source>
         <translation>Version %1</translation>
     </message>
-    <message>
-        <source>not configured</source>
-        <translation>nicht konfiguriert</translation>
-    </message>
     <message numerus="yes">
         <source>etcd tolerates %n failure(s)</source>
         <translation>
@@ -932,10 +928,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>nicht verfügbar</translation>
     </message>
     <message>
-        <source>optional, off</source>
-        <translation>optional, aus</translation>
-    </message>
-    <message>
         <source>your own Prometheus</source>
         <translation>eigener Prometheus</translation>
     </message>
@@ -983,6 +975,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
             <numerusform>keine SSH-Sitzung auf %n Host</numerusform>
             <numerusform>keine SSH-Sitzung auf %n Hosts</numerusform>
         </translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>not chosen yet</source>
+        <translation>noch nicht gewählt</translation>
     </message>
 </context>
 <context>
@@ -1381,6 +1381,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The data requires TimescaleDB Community Edition, but the distribution and PGDG have only the Apache 2 Edition. Before you deploy, set packages.source to custom, with Timescale&apos;s packages.</source>
         <translation>Die Daten erfordern die TimescaleDB Community Edition, aber die Distribution und PGDG bieten nur die Apache 2 Edition. Setzen Sie vor der Bereitstellung packages.source auf custom, mit den Paketen von Timescale.</translation>
+    </message>
+    <message>
+        <source>Before you deploy: %1</source>
+        <translation>Vor der Bereitstellung: %1</translation>
+    </message>
+    <message>
+        <source>A leader whose server or disk hangs for 40 s will be stopped, and a replica promoted. To prevent this, set patroni.self_fencing to false.</source>
+        <translation>Ein Leader, dessen Server oder Festplatte 40 s lang hängt, wird gestoppt, und ein Replikat wird befördert. Um das zu verhindern, setzen Sie patroni.self_fencing auf false.</translation>
     </message>
 </context>
 <context>
@@ -3903,10 +3911,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>pg_stat_statements ist auf diesem Server nicht geladen</translation>
     </message>
     <message>
-        <source>add pg_stat_statements to the project’s extensions and to those of a database, then deploy and restart the members</source>
-        <translation>fügen Sie pg_stat_statements zu den Erweiterungen des Projekts und zu denen einer Datenbank hinzu, stellen Sie dann das Projekt bereit und starten Sie die Mitglieder neu</translation>
-    </message>
-    <message>
         <source>Extension pg_stat_statements is not installed in the postgres database or in the other most active databases</source>
         <translation>Die Erweiterung pg_stat_statements ist weder in der Datenbank postgres noch in den aktivsten anderen Datenbanken installiert</translation>
     </message>
@@ -4601,6 +4605,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The backups are on the repository host %1. Howdah lists them, but takes none: run pgBackRest on that host.</source>
         <translation>Die Backups liegen auf dem Repository-Host %1. Howdah listet sie auf, erstellt aber keine: Führen Sie pgBackRest auf diesem Host aus.</translation>
+    </message>
+    <message>
+        <source>set postgres.pg_stat_statements to true and deploy, which restarts the members</source>
+        <translation>setzen Sie postgres.pg_stat_statements auf true und stellen Sie bereit; das startet die Mitglieder neu</translation>
     </message>
 </context>
 <context>
@@ -8494,6 +8502,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Enter the keys below.</source>
         <translation>Geben Sie die Schlüssel unten ein.</translation>
+    </message>
+    <message>
+        <source>The existing backups are not encrypted, but new ones will be, so set a new backup.path. To read the existing ones instead, set backup.encrypt to false.</source>
+        <translation>Die vorhandenen Backups sind nicht verschlüsselt, neue werden es aber sein. Setzen Sie daher einen neuen backup.path. Um stattdessen die vorhandenen zu lesen, setzen Sie backup.encrypt auf false.</translation>
     </message>
 </context>
 <context>
@@ -14557,6 +14569,70 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>mount the same network file system at that path on every PostgreSQL host, or choose another repository</source>
         <translation>hängen Sie auf jedem PostgreSQL-Host dasselbe Netzwerkdateisystem unter diesem Pfad ein oder wählen Sie ein anderes Repository</translation>
     </message>
+    <message>
+        <source>A leader that crashes gets %1 s to recover instead of 300 s. Then a replica is promoted, which can lose commits if replication is asynchronous.</source>
+        <translation>Ein abgestürzter Leader hat %1 s statt 300 s Zeit für die Wiederherstellung. Danach wird ein Replikat befördert, wobei bei asynchroner Replikation Commits verloren gehen können.</translation>
+    </message>
+    <message>
+        <source>A leader whose server or disk hangs for 40 s, as during a long snapshot, is stopped. Then a replica is promoted, which can lose commits if replication is asynchronous.</source>
+        <translation>Ein Leader, dessen Server oder Festplatte 40 s lang hängt, etwa bei einem langen Snapshot, wird gestoppt. Danach wird ein Replikat befördert, wobei bei asynchroner Replikation Commits verloren gehen können.</translation>
+    </message>
+    <message>
+        <source>Every Sunday, a member downloads and restores a backup to test it. That takes disk space and I/O.</source>
+        <translation>Jeden Sonntag lädt ein Mitglied ein Backup herunter und stellt es zum Test wieder her. Das kostet Speicherplatz und I/O.</translation>
+    </message>
+    <message>
+        <source>A statement uses at most 8 parallel workers.</source>
+        <translation>Eine Anweisung verwendet höchstens 8 parallele Worker.</translation>
+    </message>
+    <message>
+        <source>Autovacuum works faster, with more I/O.</source>
+        <translation>Autovacuum arbeitet schneller und mit mehr I/O.</translation>
+    </message>
+    <message>
+        <source>Autovacuum workers get less memory, so large tables can take longer.</source>
+        <translation>Autovacuum-Worker erhalten weniger Speicher, daher können große Tabellen länger dauern.</translation>
+    </message>
+    <message>
+        <source>Full-page writes are compressed, which takes CPU time.</source>
+        <translation>Vollständige Seiten werden im WAL komprimiert, was CPU-Zeit kostet.</translation>
+    </message>
+    <message>
+        <source>the former default of %1</source>
+        <translation>den bisherigen Standardwert von %1</translation>
+    </message>
+    <message>
+        <source>To keep the former value, set %1</source>
+        <translation>Um den bisherigen Wert zu behalten, setzen Sie %1</translation>
+    </message>
+    <message>
+        <source>new defaults would replace values that were set by hand in cluster %1</source>
+        <translation>neue Standardwerte würden Werte ersetzen, die im Cluster %1 von Hand gesetzt wurden</translation>
+    </message>
+    <message>
+        <source>Copy these values into the project with %1.</source>
+        <translation>Übernehmen Sie diese Werte mit %1 in das Projekt.</translation>
+    </message>
+    <message>
+        <source>Create %2 in database %1</source>
+        <translation>%2 in der Datenbank %1 erstellen</translation>
+    </message>
+    <message>
+        <source>A restore test ends after one day instead of five.</source>
+        <translation>Ein Wiederherstellungstest endet nach einem Tag statt nach fünf.</translation>
+    </message>
+    <message>
+        <source>Each sort or hash of a statement can use more memory.</source>
+        <translation>Jede Sortierung und jeder Hash einer Anweisung kann mehr Speicher verwenden.</translation>
+    </message>
+    <message>
+        <source>any value that was set by hand and has a new default</source>
+        <translation>jeden von Hand gesetzten Wert, der einen neuen Standardwert hat</translation>
+    </message>
+    <message>
+        <source>No Patroni responds, so these values cannot be read. The changelog lists the settings; write your values into the project.</source>
+        <translation>Kein Patroni antwortet, daher können diese Werte nicht gelesen werden. Das Changelog nennt die Einstellungen; tragen Sie Ihre Werte in das Projekt ein.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -16241,6 +16317,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>check that %1 is running, and allow TCP port %2 between the sites in both directions; the firewalls that Howdah manages are opened when it updates %3</source>
         <translation>Prüfen Sie, ob %1 läuft, und erlauben Sie TCP-Port %2 zwischen den Standorten in beiden Richtungen; die von Howdah verwalteten Firewalls werden beim Aktualisieren von %3 geöffnet</translation>
     </message>
+    <message>
+        <source>the deployment gives up %1</source>
+        <translation>die Bereitstellung gibt %1 auf</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ProjectReader</name>
@@ -16339,18 +16419,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Valid roles are postgres, etcd and haproxy.</source>
         <translation>Gültige Rollen sind postgres, etcd und haproxy.</translation>
-    </message>
-    <message>
-        <source>&quot;backup.retain_full&quot; has been replaced by retain_days</source>
-        <translation>„backup.retain_full“ wurde durch retain_days ersetzt</translation>
-    </message>
-    <message>
-        <source>Remove the line: it has no effect.</source>
-        <translation>Entfernen Sie die Zeile: Sie hat keine Wirkung.</translation>
-    </message>
-    <message>
-        <source>Full backups are now retained by age. For equivalent retention, write retain_days: %1.</source>
-        <translation>Vollständige Backups werden jetzt nach Alter aufbewahrt. Schreiben Sie für eine gleichwertige Aufbewahrung retain_days: %1.</translation>
     </message>
     <message>
         <source>A project file begins with &quot;howdah: %1&quot;. Create one with `howdahctl new`.</source>
@@ -17148,6 +17216,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>%1 becomes unmanaged, so the cluster keeps the value %2.</source>
         <translation>%1 wird nicht mehr verwaltet; der Cluster behält daher den Wert %2.</translation>
+    </message>
+    <message>
+        <source>primary_start_timeout and failsafe_mode become unmanaged, so the cluster keeps their values.</source>
+        <translation>primary_start_timeout und failsafe_mode werden nicht mehr verwaltet, daher behält der Cluster ihre Werte.</translation>
     </message>
 </context>
 <context>
@@ -23693,6 +23765,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Stop waiting for the backup repository on %1</source>
         <translation>Auf %1 nicht länger auf das Backup-Repository warten</translation>
     </message>
+    <message>
+        <source>The project now keeps these values of the cluster: %1</source>
+        <translation>Das Projekt behält jetzt diese Werte des Clusters: %1</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -25708,6 +25784,22 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Name the networks of the clients instead.</source>
         <translation>Geben Sie stattdessen die Netze der Clients an.</translation>
     </message>
+    <message>
+        <source>the project does not say where backups are stored</source>
+        <translation>das Projekt gibt nicht an, wo Backups gespeichert werden</translation>
+    </message>
+    <message>
+        <source>Set backup.type to s3, azure, sftp or posix, or to none for a cluster without backups.</source>
+        <translation>Setzen Sie backup.type auf s3, azure, sftp oder posix, oder auf none für einen Cluster ohne Backups.</translation>
+    </message>
+    <message>
+        <source>the project does not say how you are notified of problems</source>
+        <translation>das Projekt gibt nicht an, wie Sie über Probleme benachrichtigt werden</translation>
+    </message>
+    <message>
+        <source>Set monitoring.prometheus to true and add a receiver, list your own Prometheus in monitoring.scrapers, or set monitoring.alerting to none.</source>
+        <translation>Setzen Sie monitoring.prometheus auf true und fügen Sie einen Empfänger hinzu, tragen Sie Ihren eigenen Prometheus in monitoring.scrapers ein, oder setzen Sie monitoring.alerting auf none.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -26086,6 +26178,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Change alerting</source>
         <translation>Alarmierung ändern</translation>
     </message>
+    <message>
+        <source>Choose how you are notified</source>
+        <translation>Art der Benachrichtigung wählen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AlertingMeaning</name>
@@ -26096,14 +26192,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Howdah did not set up this cluster, and installs nothing on its hosts. Adopt the cluster, or run howdahctl status --nagios from your monitoring system.</source>
         <translation>Howdah hat diesen Cluster nicht eingerichtet und installiert nichts auf seinen Hosts. Übernehmen Sie den Cluster oder führen Sie howdahctl status --nagios von Ihrem Monitoring-System aus.</translation>
-    </message>
-    <message>
-        <source>You can skip this step</source>
-        <translation>Sie können diesen Schritt überspringen</translation>
-    </message>
-    <message>
-        <source>Failover and backups work without it. You can add alerting to a running cluster.</source>
-        <translation>Failover und Backups funktionieren auch ohne ihn. Sie können die Alarmierung später im laufenden Cluster einrichten.</translation>
     </message>
     <message>
         <source>Without a monitoring system</source>
@@ -26152,6 +26240,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Deploy to open the metrics ports to the scrapers. Then export the configuration, and add it to your Prometheus and Grafana.</source>
         <translation>Führen Sie eine Bereitstellung aus, um die Metrik-Ports für die Scraper zu öffnen. Exportieren Sie dann die Konfiguration und fügen Sie sie Ihrem Prometheus und Grafana hinzu.</translation>
     </message>
+    <message>
+        <source>Without alerting</source>
+        <translation>Ohne Alarmierung</translation>
+    </message>
+    <message>
+        <source>A lost replica, a failed backup or a full disk goes unnoticed while Howdah is closed.</source>
+        <translation>Ein ausgefallenes Replikat, ein fehlgeschlagenes Backup oder eine volle Festplatte bleibt unbemerkt, solange Howdah geschlossen ist.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AlertingPage</name>
@@ -26162,10 +26258,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Alerting</source>
         <translation>Alarmierung</translation>
-    </message>
-    <message>
-        <source>Optional: be notified of problems while Howdah is closed.</source>
-        <translation>Optional: Benachrichtigung bei Problemen, auch wenn Howdah geschlossen ist.</translation>
     </message>
     <message>
         <source>What this means</source>
@@ -26374,6 +26466,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Thresholds</source>
         <translation>Schwellenwerte</translation>
+    </message>
+    <message>
+        <source>Be notified of problems while Howdah is closed.</source>
+        <translation>Lassen Sie sich über Probleme benachrichtigen, während Howdah geschlossen ist.</translation>
     </message>
 </context>
 <context>
@@ -28430,6 +28526,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Found by the last check.</source>
         <translation>Bei der letzten Prüfung gefunden.</translation>
+    </message>
+    <message>
+        <source>Deployment replaces %1</source>
+        <translation>Die Bereitstellung ersetzt %1</translation>
     </message>
 </context>
 <context>
@@ -32861,6 +32961,21 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::NewDefaultsCard</name>
+    <message>
+        <source>This deployment applies new defaults to the cluster</source>
+        <translation>Diese Bereitstellung wendet neue Standardwerte auf den Cluster an</translation>
+    </message>
+    <message>
+        <source>The plan describes each of them, and you confirm them once.</source>
+        <translation>Der Plan beschreibt jeden davon, und Sie bestätigen sie einmal.</translation>
+    </message>
+    <message>
+        <source>Keep former values</source>
+        <translation>Bisherige Werte behalten</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::NewHostDialog</name>
     <message>
         <source>unreachable</source>
@@ -33341,22 +33456,6 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Find a parameter</source>
         <translation>Parameter suchen</translation>
-    </message>
-    <message>
-        <source>Scaled: also for hosts with many cores</source>
-        <translation>Skaliert: auch für Hosts mit vielen Kernen</translation>
-    </message>
-    <message>
-        <source>Basic: as in Howdah 0.9</source>
-        <translation>Einfach: wie in Howdah 0.9</translation>
-    </message>
-    <message>
-        <source>Computed values</source>
-        <translation>Berechnete Werte</translation>
-    </message>
-    <message>
-        <source>Change the computed parameters</source>
-        <translation>Berechnete Parameter ändern</translation>
     </message>
     <message>
         <source>History…</source>
@@ -34481,6 +34580,22 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Change huge pages</source>
         <translation>Huge Pages ändern</translation>
+    </message>
+    <message>
+        <source>Record statements for Top queries</source>
+        <translation>Anweisungen für die Top-Anfragen aufzeichnen</translation>
+    </message>
+    <message>
+        <source>Statistics</source>
+        <translation>Statistik</translation>
+    </message>
+    <message>
+        <source>Choose the extensions</source>
+        <translation>Erweiterungen auswählen</translation>
+    </message>
+    <message>
+        <source>Turning it on restarts the members.</source>
+        <translation>Das Einschalten startet die Mitglieder neu.</translation>
     </message>
 </context>
 <context>
@@ -35634,6 +35749,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>bucket.endpoint</source>
         <translation>bucket.endpunkt</translation>
+    </message>
+    <message>
+        <source>Choose where backups are stored</source>
+        <translation>Speicherort der Backups wählen</translation>
     </message>
 </context>
 <context>
@@ -36995,14 +37114,6 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Next</source>
         <translation>&amp;Weiter</translation>
-    </message>
-    <message>
-        <source>Skip to Review</source>
-        <translation>Direkt zu „Überprüfen“</translation>
-    </message>
-    <message>
-        <source>Keeps the present settings of the remaining steps</source>
-        <translation>Behält die aktuellen Einstellungen der übrigen Schritte bei</translation>
     </message>
 </context>
 <context>

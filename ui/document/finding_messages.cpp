@@ -9,10 +9,14 @@ std::vector<std::pair<QString, FieldMessage>> messagesOf(const Project &project,
 {
     std::vector<std::pair<QString, FieldMessage>> messages;
     messages.reserve(findings.size());
-    for (const Finding &finding : findings)
+    for (const Finding &finding : findings) {
+        // The field itself offers the answers.
+        const bool isQuestion = finding.rule == QLatin1String(backupUnansweredRule)
+                                || finding.rule == QLatin1String(alertingUnansweredRule);
         messages.emplace_back(finding.field,
                               FieldMessage{finding.severity == Severity::Problem, sentence(project, finding.text),
-                                           withFieldLabels(finding.hint)});
+                                           isQuestion ? QString() : withFieldLabels(finding.hint)});
+    }
     return messages;
 }
 

@@ -85,14 +85,6 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     // At the bottom, so that a sentence of two lines does not move them.
     footerLayout->addWidget(resume_, 0, Qt::AlignBottom);
     footerLayout->addWidget(show_, 0, Qt::AlignBottom);
-    auto *skip = new QPushButton(tr("Skip to Review"));
-    skip->setToolTip(tr("Keeps the present settings of the remaining steps"));
-    skip->hide();
-    connect(skip, &QPushButton::clicked, this, [this] { goTo(Step::Review); });
-    connect(this, &SetupView::stepChanged, skip, [this, skip](Step step) {
-        skip->setVisible(skipped_.isEmpty() && (step == Step::Backups || step == Step::Network));
-    });
-    footerLayout->addWidget(skip, 0, Qt::AlignBottom);
     footerLayout->addWidget(back_, 0, Qt::AlignBottom);
     footerLayout->addWidget(next_, 0, Qt::AlignBottom);
     next_->setDefault(true);

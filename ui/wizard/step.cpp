@@ -153,13 +153,17 @@ QString backupsLine(const BackupSettings &backup)
         return QStringLiteral("Azure: ") + backup.azure.container;
     if (backup.type == RepositoryType::Sftp)
         return QStringLiteral("SFTP: ") + backup.sftp.host;
-    return backup.type == RepositoryType::Posix ? backup.path : Text::tr("not configured");
+    if (backup.type == RepositoryType::Posix)
+        return backup.path;
+    return backup.isDeclined ? Text::tr("none") : Text::tr("not chosen yet");
 }
 
 QString alertingLine(const Project &project)
 {
+    if (!exportsMetrics(project) && project.isForeign())
+        return Text::tr("not available");
     if (!exportsMetrics(project))
-        return project.isForeign() ? Text::tr("not available") : Text::tr("optional, off");
+        return project.monitoring.isDeclined ? Text::tr("none") : Text::tr("not chosen yet");
     if (!project.monitoring.prometheus)
         return Text::tr("your own Prometheus");
     std::vector<Receiver> receivers = receiversOf(project.monitoring);
@@ -356,8 +360,7 @@ Step stepOf(const QString &field)
         if (field.startsWith(QLatin1String(users)))
             return Step::Databases;
     }
-    if (field.startsWith(QLatin1String("postgres.parameters")) || field == u"postgres.unmanaged_parameters"
-        || field == QLatin1String("postgres.tuning"))
+    if (field.startsWith(QLatin1String("postgres.parameters")) || field == u"postgres.unmanaged_parameters")
         return Step::Parameters;
     if (field.startsWith(QLatin1String("backup")))
         return Step::Backups;

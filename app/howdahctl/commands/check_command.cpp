@@ -122,9 +122,6 @@ int runCheck(const CommonOptions &common, bool hosts)
     if (!common.json) {
         for (const Finding &finding : findings)
             print(describe(finding));
-        if (reading->project.patroni == PatroniSettings())
-            tell(QStringLiteral("note: the project has no section patroni, so a leader that hangs is not fenced. New "
-                                "projects have patroni: {failover_preset: normal, self_fencing: true}."));
     }
     if (hosts && !hasProblem(findings))
         return checkHosts(common, findings);

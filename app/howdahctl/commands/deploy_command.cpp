@@ -100,6 +100,10 @@ std::optional<int> previewDeployment(const CommonOptions &common, const Prepared
     if (const QString reductions = reductionsText(summarizePlan(prepared.project, prepared.facts, plan));
         plan.blocked.empty() && !reductions.isEmpty())
         tell(reductions.trimmed());
+    if (plan.blocked.empty() && std::ranges::any_of(plan.losses(), &Loss::isFormerDefault))
+        tell(QStringLiteral("This deployment applies new defaults, which you confirm once. To keep the former values "
+                            "instead, run: howdahctl pull %1 --former-defaults")
+                 .arg(common.projectFile));
     return plan.blocked.empty() ? std::nullopt : std::optional<int>(BlockedPlan);
 }
 

@@ -5,8 +5,8 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/import/import.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/project/file/project_file.h"
-#include "core/project/suggested_settings.h"
 #include "core/secrets/file_secret_store.h"
 
 #include <QFile>
@@ -56,18 +56,24 @@ QByteArray withExamples(QByteArray text)
     before("hosts:\n",
            "# Three etcd members tolerate the loss of one. A member's devices are needed only with \"disks\" below.\n");
     after("    roles: [postgres, etcd]\n", "    # devices: {/data1: /dev/disk/by-id/nvme-EXAMPLE}\n");
-    before("packages:\n", "# To store the data on a disk of its own, set this key, each member's devices, and "
+    before("postgres:\n", "# To store the data on a disk of its own, set this key, each member's devices, and "
                           "postgres.data_parent before\n"
                           "# the first deployment. Howdah formats the disks.\n"
                           "# disks: {mode: format, filesystem: xfs, mount_points: [/data1]}\n\n");
     after("\npostgres:\n", "  # data_parent: /data1\n");
     before("  client_networks:",
            "  # The networks of your applications, and of your computer if you run psql there.\n");
-    before("backup:\n", "# For backups to S3, change the type to s3 and set the key s3. Howdah asks for the access "
-                        "keys, and stores them\n"
-                        "# outside this file. Other providers may also need port, uri_style and ca_file in s3.\n");
-    after("  type: none\n",
-          "  # s3: {bucket: prod-backups, endpoint: s3.eu-central-1.amazonaws.com, region: eu-central-1}\n");
+    text +=
+        "\n# Choose where backups are stored: s3, azure, sftp, posix (a directory that all members share) or none.\n"
+        "# Howdah asks for the access keys, and stores them outside this file.\n"
+        "backup:\n"
+        "  # type: s3\n"
+        "  # s3: {bucket: prod-backups, endpoint: s3.eu-central-1.amazonaws.com, region: eu-central-1}\n"
+        "\n# Choose how you are notified of problems: by a Prometheus that Howdah deploys, by your own (scrapers), or\n"
+        "# not at all (alerting: none).\n"
+        "monitoring:\n"
+        "  # prometheus: true\n"
+        "  # email: {to: [dba@example.net], from: alerts@example.net, server: smtp.example.net}\n";
     return "# A Howdah project. \"howdahctl manual project-file\" describes every key.\n" + text;
 }
 
@@ -113,7 +119,8 @@ int runNew(const QString &output, const QString &preset)
     if (Result<> absent = requireAbsent(output); !absent)
         return report(absent.error());
     // An example that shows the shape; the addresses are those of documentation.
-    Project project = projectWithSuggestedSettings(failoverPresetNamed(preset));
+    Project project = newProject();
+    applyPreset(failoverPresetNamed(preset), project.patroni);
     project.cluster = QStringLiteral("prod");
     project.ssh.user = QStringLiteral("admin");
     for (int number = 1; number <= 3; ++number) {
@@ -129,10 +136,11 @@ int runNew(const QString &output, const QString &preset)
     balancer.roles = {Role::Haproxy};
     project.hosts.push_back(balancer);
     project.postgres.clientNetworks << QStringLiteral("192.0.2.0/24");
-    project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), project.postgres.extensions});
+    project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), {}});
     if (Result<> saved = saveProjectText(withExamples(formatProject(project)), output); !saved)
         return report(saved.error());
-    print(QStringLiteral("Created %1. Enter your hosts and their SSH user, then run: howdahctl check %1").arg(output));
+    print(QStringLiteral("Created %1. Enter your hosts, and choose backups and alerting. Then run: howdahctl check %1")
+              .arg(output));
     return Success;
 }
 

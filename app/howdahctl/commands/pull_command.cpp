@@ -81,6 +81,9 @@ PullCommand::PullCommand(CLI::App &app, Arguments &arguments, CommonOptions &com
                      "Port of Patroni's REST API, for a cluster without a deployment record (default: 8008)")
         ->check(CLI::Range(1, 65535))
         ->needs(from);
+    pull->add_flag("--former-defaults", keepsFormerDefaults_,
+                   "Also keep each former default that a deployment would ask you to give up")
+        ->excludes(from);
     pull->footer("A merge keeps your own changes, and keeps the previous file as PROJECT.before-pull.\nExit codes: 0 "
                  "success, 1 conflicts remain, 3 no host is reachable, 4 the hosts' records are damaged or disagree.");
     pull->callback([this, &code] { code = source_.member.address.isEmpty() ? merge() : create(); });
@@ -149,8 +152,8 @@ int PullCommand::merge() const
     if (!session)
         return report(session.error());
     const Project &project = session->project();
-    const Result<Pulled> pulled =
-        mergeProject(project, originOf(project.id, file), session->connect(), common_.knownHostsFile, session->stop());
+    const Result<Pulled> pulled = mergeProject(project, originOf(project.id, file), session->connect(),
+                                               common_.knownHostsFile, session->stop(), keepsFormerDefaults_);
     if (!pulled)
         return report(pulled.error());
     const Result<QStringList> aboutSecrets =

@@ -17,6 +17,7 @@ private:
 
     CommonOptions &common_;
     PullSource source_;
+    bool keepsFormerDefaults_ = false;
 };
 
 } // namespace howdah::ctl

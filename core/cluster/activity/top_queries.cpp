@@ -60,8 +60,7 @@ Result<TopQueries> parseTopQueries(const QByteArray &output)
     if (answer == "not-loaded")
         return fail(
             refusal("dependency-missing", ClusterText::tr("pg_stat_statements is not loaded on this server"),
-                    ClusterText::tr("add pg_stat_statements to the project’s extensions and to those of a database, "
-                                    "then deploy and restart the members")));
+                    ClusterText::tr("set postgres.pg_stat_statements to true and deploy, which restarts the members")));
     if (answer == "not-created")
         return fail(
             refusal("dependency-missing",

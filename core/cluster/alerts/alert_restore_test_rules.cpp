@@ -79,7 +79,10 @@ bool addRestoreTestTimers(const AlertInput &input, std::vector<Alert> &found)
             && facts->unit(timer).active != QLatin1String("active"))
             inactive << host.name;
     }
-    if (!inactive.isEmpty()) {
+    // No member has the timer until the schedule is deployed.
+    const bool isDeployed =
+        std::ranges::any_of(input.facts, [&](const HostFacts &host) { return host.unit(timer).load != u"not-found"; });
+    if (isDeployed && !inactive.isEmpty()) {
         found.push_back(alertOn(
             {}, AlertKind::BackupTimer, AlertLevel::Warning,
             AlertText::tr("Backups: timer %1 is inactive on %2.").arg(timer, inactive.join(QStringLiteral(", "))),

@@ -3,6 +3,7 @@
 #include "core/cluster/cluster_text.h"
 #include "core/facts/member/member_role.h"
 #include "core/facts/postgres/patroni_file.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/found_databases.h"
 #include "core/project/layout/disk_layout.h"
@@ -258,8 +259,14 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     RunningCluster running{newProject(), {}};
     Project &project = running.project;
     project.ssh = access;
-    project.backup.encrypt = false;       // whatever the cluster has, it is not ours to begin
-    project.backup.test.schedule.clear(); // the hosts may have no such timer
+    // The project describes the cluster, which may have none of these.
+    applyPreset(FailoverPreset::None, project.patroni);
+    project.patroni.selfFencing = false;
+    project.postgres.privateDatabases = false;
+    project.postgres.statementStatistics = false;
+    project.backup.test.schedule.clear();
+    project.backup.isDeclined = true;
+    project.monitoring.isDeclined = true;
     project.patroni.restPort = restPort;
     takeSettings(project, facts);
 
@@ -328,6 +335,7 @@ void takeMemberFiles(RunningCluster &running, const FileFact &patroniFile, const
                              .arg(project.cluster);
         return;
     }
+    project.backup.isDeclined = false;
     takeRepository(project.backup.second, repositoryOptions(backups, "repo2-"));
     if (const QString host = first.value(QStringLiteral("host")); !host.isEmpty())
         running.notes << ClusterText::tr("The backups are on the repository host %1. Howdah lists them, but takes "

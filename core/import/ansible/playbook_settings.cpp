@@ -109,8 +109,6 @@ Result<FoundSettings> takePlaybook(const VariableView &variables, Gathered &gath
     project.postgres.extensions = {QStringLiteral("postgis")};
     gathered.notes << ImportText::tr(
         "PostGIS will be installed, as in the playbook. For TimescaleDB, add \"timescaledb\" to postgres.extensions.");
-    if (project.backup.type == RepositoryType::None)
-        project.backup.encrypt = false; // as the playbook's repositories are
     noteMissingBackups(gathered);
     gathered.notes << ImportText::tr(
         "Clients other than the project's hosts can connect only from the networks in postgres.client_networks.");

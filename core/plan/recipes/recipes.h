@@ -38,6 +38,9 @@ void planReloadWatch(const PlanContext &context, PlanBuilder &plan);   ///< <hos
 void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan); ///< <host>/repository-access
 void planRestoreTests(const PlanContext &context, PlanBuilder &plan);     ///< <host>/restore-test
 
+/// The project's databases, and `postgres` if it gets an extension.
+[[nodiscard]] std::vector<Database> deployedDatabases(const PostgresSettings &postgres);
+
 /// Restarts the host, unless nothing on it asks for that when the time has come.
 [[nodiscard]] Command rebootIfNeeded();
 

@@ -10,7 +10,7 @@ QStringList failoverPresetNames()
 FailoverPreset failoverPresetNamed(const QString &name)
 {
     const qsizetype index = failoverPresetNames().indexOf(name);
-    return index < 0 ? presetOfNewProjects : static_cast<FailoverPreset>(index);
+    return index < 0 ? FailoverPreset::Normal : static_cast<FailoverPreset>(index);
 }
 
 void applyPreset(FailoverPreset preset, PatroniSettings &patroni)
@@ -24,9 +24,11 @@ void applyPreset(FailoverPreset preset, PatroniSettings &patroni)
     };
     const PatroniSettings standard;
     switch (preset) {
-    case FailoverPreset::None: set(standard.ttl, standard.loopWait, standard.retryTimeout, std::nullopt); break;
+    case FailoverPreset::None: set(30, 10, 10, std::nullopt); break;
     case FailoverPreset::Fast: set(20, 5, 5, 15); break;
-    case FailoverPreset::Normal: set(30, 5, 10, 25); break;
+    case FailoverPreset::Normal:
+        set(standard.ttl, standard.loopWait, standard.retryTimeout, standard.primaryStartTimeout);
+        break;
     case FailoverPreset::Patient: set(60, 10, 20, 45); break;
     }
 }

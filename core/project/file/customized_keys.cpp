@@ -1,8 +1,6 @@
 #include "core/project/file/customized_keys.h"
 
 #include "core/project/file/project_writer.h"
-#include "core/project/layout/restore_test_names.h"
-#include "core/project/suggested_settings.h"
 
 namespace howdah {
 
@@ -24,16 +22,11 @@ void collectCustomized(const YamlValue &map, const YamlValue *defaults, const QS
 
 QStringList customizedKeys(const Project &project)
 {
-    // The writer states some defaults only for the roles and the repository type in use.
     Project standard;
     standard.hosts = project.hosts;
     standard.backup.type = project.backup.type;
-    standard.backup.test.schedule = QLatin1String(weeklyRestoreTest);
-    standard.patroni.selfFencing = project.patroni.selfFencing; // each value is the default of some projects
-    standard.postgres.tuning = project.postgres.tuning;
-    if (project.backup.test.timeLimitMinutes == suggestedTestMinutes)
-        standard.backup.test.timeLimitMinutes = suggestedTestMinutes;
-    standard.postgres.parameters = suggestedParameters();
+    standard.backup.isDeclined = project.backup.isDeclined;
+    standard.monitoring.isDeclined = project.monitoring.isDeclined;
     const YamlValue defaults = projectDocument(standard);
     QStringList keys;
     collectCustomized(projectDocument(project), &defaults, {}, keys);

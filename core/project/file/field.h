@@ -7,7 +7,6 @@
 
 namespace howdah {
 
-class MapReader;
 struct Field;
 
 /// The keys of one map, in the order in which they are read and written.
@@ -22,7 +21,7 @@ struct Field {
     };
     struct Choice {
         QStringList words;
-        std::function<QString()> get;
+        std::function<QString()> get; ///< "" if the key has no default and is not set
         std::function<void(const QString &)> set;
         bool setsDefaults = false; ///< `set` changes the keys that follow
     };
@@ -31,15 +30,11 @@ struct Field {
         std::function<std::vector<Fields>()> all;
         std::function<Fields()> append;
     };
-    /// An integer key of an earlier release. It is only read.
-    struct Former {
-        std::function<void(MapReader &)> read;
-    };
 
     const char *key;
     /// An absent optional is written as "unmanaged".
     std::variant<QString *, bool *, int *, qint64 *, std::optional<int> *, QStringList *, QMap<QString, QString> *,
-                 std::set<Role> *, Bounded, Choice, Fields, Items, Former>
+                 std::set<Role> *, Bounded, Choice, Fields, Items>
         value;
     bool isAlwaysWritten = false;
 };

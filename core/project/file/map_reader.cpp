@@ -215,7 +215,7 @@ void MapReader::choice(const QString &key, const QStringList &words, const std::
 void MapReader::finish()
 {
     for (const YamlEntry &entry : value_.entries) {
-        if (known_.contains(entry.key) || former_.contains(entry.key))
+        if (known_.contains(entry.key))
             continue;
         const QString where = pathOf(entry.key);
         if (soundsSecret(entry.key)) {
@@ -230,25 +230,6 @@ void MapReader::finish()
         faults_.add(Severity::Problem, unknownKeyRule, where, entry.position,
                     ReaderText::tr("unknown key \"%1\"").arg(where), hint);
     }
-}
-
-std::optional<int> MapReader::formerInteger(const QString &key)
-{
-    former_.append(key);
-    const YamlValue *value = value_.find(key);
-    if (value == nullptr)
-        return std::nullopt;
-    bool ok = false;
-    const int number = value->text.toInt(&ok);
-    if (!ok)
-        wrongType(pathOf(key), *value, ReaderText::tr("an integer"));
-    return ok ? std::optional(number) : std::nullopt;
-}
-
-void MapReader::replaced(const QString &key, const QString &what, const QString &hint)
-{
-    if (const YamlValue *value = value_.find(key))
-        faults_.add(Severity::Warning, "former-key", pathOf(key), value->position, what, hint);
 }
 
 void MapReader::complain(const QString &key, const QString &what, const QString &hint)

@@ -55,12 +55,6 @@ public:
     /// A list of maps: `read` is called for each.
     void maps(const QString &key, const std::function<void(MapReader &)> &read);
 
-    /// The number of a key that another one took the place of; nullopt where the file does not have it.
-    [[nodiscard]] std::optional<int> formerInteger(const QString &key);
-    /// Tells what became of it.
-    void replaced(const QString &key, const QString &what, const QString &hint);
-    [[nodiscard]] bool has(const QString &key) const { return value_.find(key) != nullptr; }
-
     /// Complains of keys that nobody asked for. To be called last; map() and maps() do it for their maps.
     void finish();
 
@@ -85,7 +79,6 @@ private:
     QString path_;
     ReadFaults &faults_;
     QStringList known_;
-    QStringList former_; ///< no longer offered
 };
 
 } // namespace howdah

@@ -1,6 +1,4 @@
-#include "core/project/calendar.h"
 #include "core/project/file/field.h"
-#include "core/project/file/map_reader.h"
 #include "core/project/file/project_file.h"
 
 #include "core/project/availability/failover_preset.h"
@@ -99,8 +97,7 @@ Fields fieldsOf(PackageSettings &packages)
 {
     using enum PackageSource;
     return {
-        {"source", oneOf(packages.source, {{"distribution", Distribution}, {"pgdg", Pgdg}, {"custom", Custom}}),
-         alwaysWritten},
+        {"source", oneOf(packages.source, {{"distribution", Distribution}, {"pgdg", Pgdg}, {"custom", Custom}})},
         {"repository", Fields{{"definition", &packages.repository.definition},
                               {"key_file", &packages.repository.keyFile},
                               {"names", &packages.repository.packageNames},
@@ -168,7 +165,7 @@ Fields fieldsOf(PostgresSettings &postgres)
     return {
         {"version", &postgres.version},
         {"pgdg_version", &postgres.pgdgVersion},
-        {"port", &postgres.port, alwaysWritten},
+        {"port", &postgres.port},
         {"data_parent", &postgres.dataParent},
         {"wal_parent", &postgres.walParent},
         {"temp_parent", &postgres.tempParent},
@@ -176,6 +173,7 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"tablespace_cluster", &postgres.tablespaceCluster},
         {"extensions", &postgres.extensions},
         {"postgis_exclude", &postgres.postgisExclude},
+        {"pg_stat_statements", &postgres.statementStatistics},
         {"databases", itemsOf(postgres.databases, fieldsOf)},
         {"private_databases", &postgres.privateDatabases},
         {"users", itemsOf(postgres.users, fieldsOf)},
@@ -183,7 +181,6 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"slots", itemsOf(postgres.logicalSlots, fieldsOf)},
         {"parameters", &postgres.parameters},
         {"unmanaged_parameters", &postgres.unmanagedParameters},
-        {"tuning", oneOf(postgres.tuning, {{"basic", Tuning::Basic}, {"scaled", Tuning::Scaled}})},
         {"huge_pages", &postgres.hugePages},
         {"client_networks", &postgres.clientNetworks},
         {"hba", &postgres.hba},
@@ -196,10 +193,18 @@ Fields fieldsOf(PostgresSettings &postgres)
     };
 }
 
+/// The preset that the file names. It then states the values that differ from those of the preset.
+FailoverPreset writtenPreset(const PatroniSettings &patroni)
+{
+    const FailoverPreset preset = presetOf(patroni);
+    return preset == FailoverPreset::None && patroni.primaryStartTimeout ? FailoverPreset::Normal : preset;
+}
+
 Fields fieldsOf(PatroniSettings &patroni)
 {
     const Field::Choice preset{
-        failoverPresetNames(), [&patroni] { return failoverPresetNames().at(static_cast<int>(presetOf(patroni))); },
+        failoverPresetNames(),
+        [&patroni] { return failoverPresetNames().at(static_cast<int>(writtenPreset(patroni))); },
         [&patroni](const QString &word) { applyPreset(failoverPresetNamed(word), patroni); }, true};
     return {
         {"rest_port", &patroni.restPort},
@@ -276,13 +281,12 @@ Fields fieldsOf(SftpSettings &sftp)
     return {{"host", &sftp.host}, {"port", &sftp.port}, {"user", &sftp.user}, {"host_key", &sftp.hostKey}};
 }
 
-Fields locationFields(RepositorySettings &repository, bool isTypeAlwaysWritten = false)
+Fields locationFields(RepositorySettings &repository)
 {
     using enum RepositoryType;
     return {
         {"type",
-         oneOf(repository.type, {{"none", None}, {"s3", S3}, {"posix", Posix}, {"azure", Azure}, {"sftp", Sftp}}),
-         isTypeAlwaysWritten},
+         oneOf(repository.type, {{"none", None}, {"s3", S3}, {"posix", Posix}, {"azure", Azure}, {"sftp", Sftp}})},
         {"s3", fieldsOf(repository.s3)},
         {"azure", fieldsOf(repository.azure)},
         {"sftp", fieldsOf(repository.sftp)},
@@ -316,29 +320,24 @@ Fields fieldsOf(CloneSource &source)
     return joinedFields({locationFields(source.repository), own});
 }
 
-/// Converts a number of full backups to as many days as keep at least that number.
-void carryOverRetention(MapReader &map, BackupSettings &backup)
+/// The type of the first repository has no default.
+Fields firstLocationFields(BackupSettings &backup)
 {
-    const auto former = QStringLiteral("retain_full");
-    const std::optional<int> fulls = map.formerInteger(former);
-    if (!fulls)
-        return;
-    const QString what = ReaderText::tr("\"backup.retain_full\" has been replaced by retain_days");
-    if (map.has(QStringLiteral("retain_days"))) {
-        map.replaced(former, what, ReaderText::tr("Remove the line: it has no effect."));
-        return;
-    }
-    backup.retainDays = std::clamp(*fulls, 1, 1000) * mostDaysBetween(backup.fullSchedule);
-    map.replaced(
-        former, what,
-        ReaderText::tr("Full backups are now retained by age. For equivalent retention, write retain_days: %1.")
-            .arg(backup.retainDays));
+    Fields fields = locationFields(backup);
+    auto &type = std::get<Field::Choice>(fields.front().value);
+    type.get = [&backup, get = type.get] {
+        return backup.type == RepositoryType::None && !backup.isDeclined ? QString() : get();
+    };
+    type.set = [&backup, set = type.set](const QString &word) {
+        set(word);
+        backup.isDeclined = backup.type == RepositoryType::None;
+    };
+    return fields;
 }
 
 Fields fieldsOf(BackupSettings &backup)
 {
     const Fields own{
-        {"retain_full", Field::Former{[&backup](MapReader &map) { carryOverRetention(map, backup); }}},
         {"replicas_from_backup", &backup.replicasFromBackup},
         {"from_replica", &backup.fromReplica},
         {"server_port", &backup.serverPort},
@@ -357,14 +356,14 @@ Fields fieldsOf(BackupSettings &backup)
                         {"directory", &backup.test.directory},
                         {"time_limit_minutes", Field::Bounded{&backup.test.timeLimitMinutes, 1, 100'000}}}},
     };
-    return joinedFields({locationFields(backup, alwaysWritten), scheduleFields(backup), own});
+    return joinedFields({firstLocationFields(backup), scheduleFields(backup), own});
 }
 
 Fields fieldsOf(HaproxySettings &haproxy)
 {
     return {
-        {"primary_port", &haproxy.primaryPort, alwaysWritten},
-        {"replica_port", &haproxy.replicaPort, alwaysWritten},
+        {"primary_port", &haproxy.primaryPort},
+        {"replica_port", &haproxy.replicaPort},
         {"stats_port", &haproxy.statsPort},
         {"stats_bind", &haproxy.statsBind},
         {"stats_user", &haproxy.statsUser},
@@ -403,9 +402,16 @@ Fields fieldsOf(SecuritySettings &security)
 
 Fields fieldsOf(MonitoringSettings &monitoring)
 {
+    // It is read after the two keys that overrule it.
+    const auto isOff = [&monitoring] { return !monitoring.prometheus && monitoring.scrapers.isEmpty(); };
+    const auto none = QStringLiteral("none");
+    const Field::Choice alerting{{none},
+                                 [=, &monitoring] { return monitoring.isDeclined && isOff() ? none : QString(); },
+                                 [=, &monitoring](const QString &) { monitoring.isDeclined = isOff(); }};
     return {
         {"scrapers", &monitoring.scrapers},
         {"prometheus", &monitoring.prometheus},
+        {"alerting", alerting},
         {"hosts", &monitoring.hosts},
         {"retain_days", &monitoring.retainDays},
         {"retain_mb", &monitoring.retainMegabytes},
@@ -462,7 +468,7 @@ Fields fieldsOf(AlertLimits &limits)
 Fields projectFields(Project &project, int &format)
 {
     return {
-        {"howdah", Field::Bounded{&format, projectFormat, projectFormat}, alwaysWritten},
+        {"howdah", Field::Bounded{&format, 1, projectFormat}, alwaysWritten},
         {"id", &project.id, alwaysWritten},
         {"cluster", &project.cluster, alwaysWritten},
         {"ssh", fieldsOf(project.ssh)},

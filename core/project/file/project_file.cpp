@@ -1,9 +1,9 @@
 #include "core/project/file/project_file.h"
 
 #include "core/base/unicode.h"
+#include "core/project/file/project_reader.h"
 #include "core/project/file/project_writer.h"
 #include "core/project/file/reader_text.h"
-#include "core/project/file/reader_v1.h"
 #include "core/project/file/yaml_parser.h"
 #include "core/project/file/yaml_writer.h"
 
@@ -61,7 +61,7 @@ std::vector<Finding> findingsOf(const ProjectReading &reading)
     return findings;
 }
 
-Result<ProjectReading> readProjectText(const QByteArray &text, const QString &fileName)
+Result<ProjectReading> readProjectText(const QByteArray &text, const QString &fileName, OmittedKeys omitted)
 {
     const Result<YamlValue> document = parseYaml(withLineFeeds(text), fileName);
     if (!document)
@@ -70,7 +70,8 @@ Result<ProjectReading> readProjectText(const QByteArray &text, const QString &fi
     if (!format)
         return fail(format.error());
     switch (*format) {
-    case 1: return readProjectV1(*document, fileName);
+    case 1: return readProjectDocument(upgradeFormat1(*document, omitted), fileName);
+    case projectFormat: return readProjectDocument(*document, fileName);
     default:
         return fail(
             errorAt(fileName, document->find(formatKey)->position,
@@ -96,6 +97,11 @@ Result<ProjectReading> readProject(const QString &fileName)
 Result<Project> parseProject(const QByteArray &text, const QString &fileName, Purpose purpose)
 {
     return without(readProjectText(text, fileName), purpose);
+}
+
+Result<Project> parseDeployedProject(const QByteArray &text, const QString &fileName)
+{
+    return without(readProjectText(text, fileName, OmittedKeys::FormerDefaults), Purpose::Deploy);
 }
 
 Result<Project> loadProject(const QString &fileName, Purpose purpose)

@@ -39,7 +39,8 @@ QJsonObject choiceSchema(const Field::Choice &choice)
         if (word == u"off" || word == u"false")
             values << false;
     }
-    return {{"enum", values}, {"default", choice.get()}};
+    const QJsonObject schema{{"enum", values}};
+    return choice.get().isEmpty() ? schema : withKeyword(schema, "default", choice.get());
 }
 
 QJsonObject rolesSchema()
@@ -64,8 +65,9 @@ QJsonObject fieldSchema(const Field &field)
                 return QJsonObject{{"enum", QJsonArray{true, false, "yes", "no", "on", "off"}}, {"default", *flag}};
             },
             [&](auto *number) { return withKeyword(integer, "default", *number); },
-            [&](std::optional<int> *) {
-                return QJsonObject{{"anyOf", QJsonArray{integer, QJsonObject{{"const", "unmanaged"}}}}};
+            [&](std::optional<int> *number) {
+                return QJsonObject{{"anyOf", QJsonArray{integer, QJsonObject{{"const", "unmanaged"}}}},
+                                   {"default", *number ? QJsonValue(**number) : QJsonValue("unmanaged")}};
             },
             [](QStringList *) { return listSchema(textSchema()); },
             [](QMap<QString, QString> *) {
@@ -83,7 +85,6 @@ QJsonObject fieldSchema(const Field &field)
                 return withKeyword(mapSchema(inner), "type", QJsonArray{"object", "null"});
             },
             [](const Field::Items &items) { return listSchema(mapSchema(items.append())); },
-            [&](const Field::Former &) { return withKeyword(integer, "deprecated", true); },
         },
         field.value);
 }

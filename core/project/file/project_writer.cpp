@@ -55,7 +55,6 @@ YamlValue valueOfField(const Field &field, const Field &standard)
                                       changedFields(item, std::get<Field::Items>(standard.value).append()));
                               return list;
                           },
-                          [](const Field::Former &) { return YamlValue(); },
                       },
                       field.value);
 }

@@ -4,9 +4,6 @@
 
 namespace howdah {
 
-/// The schedule of a new project: after the default full backup.
-inline constexpr auto weeklyRestoreTest = "Sun *-*-* 05:00:00";
-
 /// The files and systemd units of a cluster's restore tests. An instance is `scheduled` or `manual`.
 /// No unit is named howdah-*: the host lock treats those as unfinished changes, and a test must not delay a failover or a restore.
 struct RestoreTestNames {

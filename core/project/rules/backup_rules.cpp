@@ -155,6 +155,13 @@ void checkBackup(const Project &project, Findings &findings)
 {
     const BackupSettings &backup = project.backup;
     checkSecondRepository(project, findings);
+    if (backup.type == RepositoryType::None && !backup.isDeclined) {
+        findings.problem(
+            backupUnansweredRule, QStringLiteral("backup.type"),
+            Text::tr("the project does not say where backups are stored"),
+            Text::tr("Set backup.type to s3, azure, sftp or posix, or to none for a cluster without backups."));
+        return;
+    }
     if (backup.type == RepositoryType::None) {
         const bool isDescribed = !backup.s3.bucket.isEmpty();
         findings.warning(

@@ -103,6 +103,12 @@ void checkMonitoring(const Project &project, Findings &findings)
     checkScrapers(monitoring.scrapers, findings);
     checkThresholdOrder(project.thresholds, findings);
     if (!monitoring.prometheus) {
+        if (monitoring.scrapers.isEmpty() && !monitoring.isDeclined)
+            findings.problem(
+                alertingUnansweredRule, QStringLiteral("monitoring.prometheus"),
+                Text::tr("the project does not say how you are notified of problems"),
+                Text::tr("Set monitoring.prometheus to true and add a receiver, list your own Prometheus in "
+                         "monitoring.scrapers, or set monitoring.alerting to none."));
         if (hasReceiver(monitoring) || monitoring.heartbeat)
             findings.warning("alerting-off", QStringLiteral("monitoring.prometheus"),
                              Text::tr("alert receivers are configured, but no Prometheus is deployed to notify them"),

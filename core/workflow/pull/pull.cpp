@@ -2,7 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/facts/gather.h"
-#include "core/plan/context.h"
+#include "core/plan/recipes/former_values.h"
 #include "core/platform/platform.h"
 #include "core/project/secret_parameters.h"
 #include "core/record/shared_project.h"
@@ -185,6 +185,20 @@ Result<Pulled> pullRecord(const PullSource &source, ClusterRecord record, Transp
     return withFilesAndNotes(std::move(pulled), keys, {{source.member.name, files}});
 }
 
+Pulled withFormerValues(Pulled pulled, bool keepsDefaults)
+{
+    QStringList kept;
+    for (const FormerValue &former : formerValues(pulled.project, pulled.facts)) {
+        if (!former.isSetByHand() && !keepsDefaults)
+            continue;
+        former.keep(pulled.project);
+        kept << former.setting();
+    }
+    if (!kept.isEmpty())
+        pulled.notes << WorkflowText::tr("The project now keeps these values of the cluster: %1").arg(kept.join(u", "));
+    return pulled;
+}
+
 } // namespace
 
 QString Pulled::baseRevision() const
@@ -227,7 +241,7 @@ Result<Pulled> pullProject(const PullSource &source, const TransportFactory &con
 }
 
 Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin, const TransportFactory &connect,
-                            const QString &knownHostsFile, const std::stop_token &stop)
+                            const QString &knownHostsFile, const std::stop_token &stop, bool keepsFormerDefaults)
 {
     if (const std::optional<Error> foreign = refusalOfForeign(project))
         return fail(*foreign);
@@ -241,8 +255,10 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
             "The hosts have no deployment record, so no settings were merged. The next deployment creates one.");
     // A file that this computer lacks is taken from the hosts.
     const Result<Pulled> complete = withFilesAndNotes(pulled, missingFiles(project));
-    if (!complete || !complete->record)
+    if (!complete)
         return complete;
+    if (!complete->record)
+        return withFormerValues(*complete, keepsFormerDefaults);
     const ClusterRecord &record = *complete->record;
     // A copy that was never deployed or pulled also lacks the changes that this user deployed from another one.
     ProjectOrigin known = origin;
@@ -269,7 +285,7 @@ Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
                 .arg(project.cluster),
             advise(WorkflowText::tr("Pull into a new project file with %1."), {taskCommand(TaskId::Pull, "--from")})));
     keys += missingFiles(pulled.project);
-    return withFilesAndNotes(std::move(pulled), keys);
+    return withFilesAndNotes(withFormerValues(std::move(pulled), keepsFormerDefaults), keys);
 }
 
 } // namespace howdah

@@ -28,9 +28,10 @@ struct PullSource {
 [[nodiscard]] Result<Pulled> pullProject(const PullSource &source, const TransportFactory &connect,
                                          const std::stop_token &stop);
 
-/// `project` with the changes that others have deployed since it was last current. In a conflict it keeps its own value.
+/// `project` with the changes that others have deployed since it was last current. In a conflict it keeps its own value. It also gets
+/// the formerValues() that were set by hand, or with `keepsFormerDefaults` all of them.
 [[nodiscard]] Result<Pulled> mergeProject(const Project &project, const ProjectOrigin &origin,
                                           const TransportFactory &connect, const QString &knownHostsFile,
-                                          const std::stop_token &stop);
+                                          const std::stop_token &stop, bool keepsFormerDefaults = false);
 
 } // namespace howdah

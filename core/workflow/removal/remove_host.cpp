@@ -293,11 +293,14 @@ Plan planRemoval(const Project &project, const RemovalOrder &order, const Cluste
     Plan deployment = plan(*after, factsAfterStop(project, facts, order), inputs);
     if (!deployment.blocked.empty())
         return {{}, deployment.blocked};
-    if (!deployment.losses().empty())
+    // A lost host blocks a deployment, so new defaults can be confirmed with its removal.
+    std::vector<Loss> losses = deployment.losses();
+    std::erase_if(losses, [](const Loss &loss) { return loss.isFormerDefault; });
+    if (!losses.empty())
         return {{},
                 {removalRefused(
                     WorkflowText::tr("cannot remove %1: the deployment that follows would destroy %2")
-                        .arg(order.host, deployment.losses().front().what),
+                        .arg(order.host, losses.front().what),
                     WorkflowText::tr(
                         "Deploy the project first, and confirm that loss there. To replace an etcd member, deploy the "
                         "new host without the etcd role, then remove the old one with --etcd-to."))}};

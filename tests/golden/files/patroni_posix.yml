@@ -43,6 +43,8 @@ bootstrap:
         archive_timeout: 60s
         autovacuum_max_workers: "4"
         autovacuum_naptime: 10s
+        autovacuum_vacuum_cost_limit: "800"
+        autovacuum_work_mem: 512MB
         checkpoint_completion_target: "0.9"
         checkpoint_timeout: 15min
         default_statistics_target: "100"
@@ -54,6 +56,7 @@ bootstrap:
         log_checkpoints: "on"
         log_line_prefix: "%m [%p] %q%u@%d "
         log_lock_waits: "on"
+        log_parameter_max_length: "0"
         maintenance_work_mem: 1024MB
         max_connections: "200"
         max_locks_per_transaction: "128"
@@ -67,13 +70,16 @@ bootstrap:
         max_worker_processes: "7"
         min_wal_size: 512MB
         password_encryption: scram-sha-256
+        pg_stat_statements.track_utility: "off"
         random_page_cost: "1.1"
         shared_buffers: 4096MB
+        shared_preload_libraries: pg_stat_statements
         ssl: "on"
         ssl_ca_file: /etc/howdah/prod/ca.pem
         ssl_cert_file: /etc/howdah/prod/postgres.pem
         ssl_key_file: /etc/howdah/prod/postgres.key
         wal_buffers: 16MB
+        wal_compression: lz4
         wal_keep_size: 1GB
         wal_level: replica
         wal_log_hints: "on"
@@ -96,6 +102,8 @@ bootstrap:
         - hostssl all all 10.2.0.0/16 scram-sha-256
       recovery_conf:
         restore_command: /usr/local/lib/howdah/pgbackrest-wal prod archive-get %f "%p"
+    primary_start_timeout: 25
+    failsafe_mode: true
     ignore_slots:
       - type: logical
   initdb:

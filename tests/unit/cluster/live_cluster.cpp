@@ -1,6 +1,7 @@
 #include "tests/unit/cluster/live_cluster.h"
 
 #include "core/base/task_table.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/tls/certificate.h"
@@ -16,6 +17,10 @@ LiveCluster::LiveCluster()
 {
     project.cluster = "demo";
     project.backup.type = RepositoryType::Posix;
+    // A test that needs failsafe mode or restore tests adds their facts too.
+    applyPreset(FailoverPreset::None, project.patroni);
+    project.backup.test.schedule.clear();
+    project.monitoring.isDeclined = true;
     QJsonArray members;
     for (const char *name : {"pg1", "pg2", "pg3"}) {
         Host host;

@@ -54,6 +54,6 @@ def test_it_accepts_a_new_project(validator, tmp_path):
     ({"hosts": [{"roles": ["postgre"]}]}, "enum"),
     ({"pooler": {"mode": "statement"}}, "enum"),
     ({"postgres": {"port": "high"}}, "type"),
-    ({"howdah": 2}, "maximum")])
+    ({"howdah": 3}, "maximum")])
 def test_it_rejects_a_mistake(validator, change, keyword):
     assert [error.validator for error in validator.iter_errors({**REQUIRED, **change})] == [keyword]

@@ -1,6 +1,7 @@
 // By night, with a project file that a deployment would refuse: whoever tends the cluster gets as far as its hosts.
 
 #include "app/howdahctl/exit_code.h"
+#include "tests/support/case_files.h"
 #include "tests/unit/howdahctl/run_howdahctl.h"
 
 #include <gtest/gtest.h>
@@ -95,14 +96,16 @@ TEST(Tending, AFileThatIsTooLargeIsRefusedUnread)
     expectRefused("shop.secrets");
 }
 
-TEST(Tending, AFormerKeyIsToldAndCarriedOver)
+TEST(Tending, ReadingAFileOfFormat1DoesNotRewriteIt)
 {
     const QTemporaryDir folder;
     writeProject(folder, "backup: {type: posix, path: /b, retain_full: 3}\n");
-    const Ended checked = runHowdahctl(folder.path(), {"check", "--offline", file});
-    EXPECT_TRUE(QString::fromUtf8(checked.out).contains("retain_days: 21")) << checked.out.toStdString();
+    const QByteArray before = readAll(folder.filePath(file));
+    ASSERT_TRUE(before.startsWith("howdah: 1"));
+    EXPECT_EQ(runHowdahctl(folder.path(), {"check", "--offline", file}).code, 0);
     const Ended planned = runHowdahctl(folder.path(), {"plan", file, "--no-input", "--secrets", "shop.secrets"});
     EXPECT_EQ(planned.code, ctl::ConnectError) << planned.said;
+    EXPECT_EQ(readAll(folder.filePath(file)), before);
 }
 
 TEST(Tending, AReportSaysWhoDidNotAnswer)

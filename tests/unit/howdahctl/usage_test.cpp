@@ -1,6 +1,7 @@
 // What a shell offers while a command line is typed, and the manual page: both are made of the definitions that the arguments are read by.
 
 #include "core/base/task_table.h"
+#include "core/project/file/project_file.h"
 #include "tests/support/case_files.h"
 #include "tests/unit/howdahctl/run_howdahctl.h"
 
@@ -51,9 +52,24 @@ TEST(NewCommand, WritesTheChosenFailoverPreset)
         EXPECT_TRUE(project.open(QIODevice::ReadOnly));
         return project.readAll();
     };
-    EXPECT_TRUE(written("a.howdah", {}).contains("failover_preset: normal"));
     EXPECT_TRUE(written("b.howdah", {"--failover-preset", "fast"}).contains("failover_preset: fast"));
-    EXPECT_FALSE(written("c.howdah", {"--failover-preset", "none"}).contains("failover_preset"));
+    EXPECT_TRUE(written("c.howdah", {"--failover-preset", "none"}).contains("failover_preset: none"));
+}
+
+TEST(NewCommand, WritesOnlyWhatTheUserMustFillIn)
+{
+    const QTemporaryDir folder;
+    ASSERT_EQ(runHowdahctl(folder.path(), {"new", "a.howdah"}).code, 0);
+    const Project written = loadProject(folder.filePath("a.howdah")).value_or(Project());
+    Project omitted = parseProject("howdah: 2", "omitted").value_or(Project());
+    omitted.id = written.id;
+    omitted.cluster = "prod";
+    omitted.ssh.user = "admin";
+    omitted.hosts = written.hosts;
+    omitted.postgres.databases = {{"app", "app", {}}};
+    omitted.postgres.clientNetworks = QStringList{"192.0.2.0/24"};
+    EXPECT_EQ(written, omitted);
+    EXPECT_EQ(runHowdahctl(folder.path(), {"check", "--offline", "a.howdah"}).code, 2) << "two answers are missing";
 }
 
 TEST_F(Usage, CommandsAndOptionsAreOffered)

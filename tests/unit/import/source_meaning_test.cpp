@@ -59,15 +59,15 @@ TEST(SourceMeaning, SynchronousModeIsReadAsPatroniDoes)
     EXPECT_TRUE(imported({dcs("synchronous_mode: quorum")}).project.patroni.quorumCommit);
 }
 
-TEST(SourceMeaning, FailoverSettingsComeOnlyFromTheSource)
+TEST(SourceMeaning, FailoverSettingsOfTheSourceReplaceTheDefaults)
 {
     const PatroniSettings plain = imported({dcs("synchronous_node_count: 2")}).project.patroni;
-    EXPECT_EQ(plain.primaryStartTimeout, std::nullopt);
-    EXPECT_EQ(plain.failsafeMode, FailsafeMode::Unmanaged);
+    EXPECT_EQ(plain.primaryStartTimeout, PatroniSettings().primaryStartTimeout);
+    EXPECT_EQ(plain.failsafeMode, PatroniSettings().failsafeMode);
     EXPECT_EQ(plain.synchronousNodeCount, std::nullopt) << "it has no effect without synchronous mode";
     EXPECT_EQ(imported({dcs("master_start_timeout: 0")}).project.patroni.primaryStartTimeout, 0);
     EXPECT_EQ(imported({dcs("primary_start_timeout: 40")}).project.patroni.primaryStartTimeout, 40);
-    EXPECT_EQ(imported({dcs("failsafe_mode: yes")}).project.patroni.failsafeMode, FailsafeMode::On);
+    EXPECT_EQ(imported({dcs("failsafe_mode: no")}).project.patroni.failsafeMode, FailsafeMode::Off);
 }
 
 TEST(SourceMeaning, WatchdogModesAndTags)
@@ -123,7 +123,8 @@ TEST(SourceMeaning, AnOldVersionKeepsItsParameters)
             .project;
     EXPECT_EQ(project.postgres.parameters.size(), 3);
     for (const Finding &finding : validate(project))
-        EXPECT_EQ(finding.severity == Severity::Problem, finding.rule == "postgres-version")
+        EXPECT_EQ(finding.severity == Severity::Problem,
+                  finding.rule == "postgres-version" || finding.rule.endsWith("-unanswered"))
             << finding.text.toStdString();
 }
 

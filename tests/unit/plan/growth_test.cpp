@@ -177,12 +177,11 @@ TEST(Growth, another_path_is_another_repository)
 TEST(Growth, the_encryption_of_a_repository_stays)
 {
     Simulation simulation = converged(fullProject());
-    simulation.project.backup.encrypt = true;
-    simulation.inputs = test::markedInputs(simulation.project);
+    simulation.project.backup.encrypt = false;
     const Plan plan = simulation.plan();
     ASSERT_EQ(plan.blocked.size(), 1U);
-    EXPECT_TRUE(plan.blocked.front().what.contains("is not encrypted"));
-    simulation.project.backup.path = "/encrypted";
+    EXPECT_EQ(plan.blocked.front().code, "unsupported-change");
+    simulation.project.backup.path = "/plain";
     EXPECT_TRUE(simulation.plan().blocked.empty());
 }
 

@@ -61,6 +61,8 @@ Project plainProject()
                                          {Role::Postgres, Role::Etcd}));
     project.hosts.push_back(planHost("lb1", "10.1.0.20", {Role::Haproxy}));
     project.postgres.clientNetworks = {"10.2.0.0/16"};
+    project.backup.isDeclined = true;
+    project.monitoring.isDeclined = true;
     return project;
 }
 
@@ -76,6 +78,7 @@ Project fullProject()
     project.postgres.dataParent = "/data1";
     project.postgres.extensions = {"timescaledb", "postgis"};
     project.postgres.databases = {{"app", "app_owner", {"postgis", "timescaledb"}}, {"plain", "", {}}};
+    project.backup.isDeclined = false;
     project.backup.type = RepositoryType::S3;
     project.backup.s3.bucket = "prod-backups";
     project.backup.s3.endpoint = "s3.eu-central-1.amazonaws.com";

@@ -31,8 +31,10 @@ void change(Simulation &simulation, const QString &name, const char *value = "of
 
 void changeAll(Simulation &simulation)
 {
-    for (const RequiredSecret &secret : requiredSecrets(simulation.project))
-        change(simulation, secret.name, ("new " + secret.name.toUtf8()).constData());
+    for (const RequiredSecret &secret : requiredSecrets(simulation.project)) {
+        if (secret.name != "backup/cipher-pass") // a repository keeps its passphrase
+            change(simulation, secret.name, ("new " + secret.name.toUtf8()).constData());
+    }
 }
 
 TEST(Rotation, ChangesEverySecretInOneRunAndTheRolesFirst)

@@ -411,6 +411,8 @@ void Simulation::memberRuns(const Host &host)
     server.inRecovery = !leads;
     server.roles = QStringList{"postgres", "replicator", "rewinder"};
     server.databases = {{"postgres", "postgres", QStringList{"plpgsql"}}};
+    if (const PostgresFacts *restarted = found.postgres.found())
+        server.databases = restarted->databases;
     for (const QJsonValue account : config["postgresql"]["authentication"].toObject())
         server.passwords.insert(account["username"].toString(),
                                 storedPassword(Secret(account["password"].toString()), "of the server"));

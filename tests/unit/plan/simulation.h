@@ -10,7 +10,7 @@ namespace howdah::test {
 [[nodiscard]] inline QString simulatedVersion(const QString &package)
 {
     static const QMap<QString, QString> versions{
-        {"pgbackrest", "2.55.1"}, {"patroni", "4.0.7"}, {"pgbouncer", "1.24.1-1"}};
+        {"pgbackrest", "2.55.1"}, {"patroni", "4.0.7"}, {"vendor-patroni", "4.0.7"}, {"pgbouncer", "1.24.1-1"}};
     return versions.value(package, "1.0");
 }
 

@@ -37,7 +37,7 @@ TEST_P(Tuning, follows_memory_and_cores)
     EXPECT_EQ(tuned["max_parallel_workers_per_gather"].toStdString(), row.perGather);
     EXPECT_EQ(tuned["autovacuum_max_workers"].toStdString(), row.autovacuum);
     EXPECT_EQ(tuned["max_worker_processes"].toInt(), tuned["max_parallel_workers"].toInt() + 3);
-    EXPECT_FALSE(tuned.contains("shared_preload_libraries"));
+    EXPECT_EQ(tuned["shared_preload_libraries"], "pg_stat_statements");
 }
 
 INSTANTIATE_TEST_SUITE_P(
@@ -49,7 +49,7 @@ INSTANTIATE_TEST_SUITE_P(
                     Row{16 * gigabyte, 4, "4096MB", "12288MB", "1024MB", "10MB", "4", "2", "4"},
                     Row{16 * gigabyte - 300 * megabyte, 4, "4021MB", "12063MB", "1005MB", "10MB", "4", "2", "4"},
                     Row{64 * gigabyte, 16, "16384MB", "49152MB", "2048MB", "10MB", "16", "8", "10"},
-                    Row{512 * gigabyte, 64, "131072MB", "393216MB", "2048MB", "20MB", "64", "32", "10"},
+                    Row{512 * gigabyte, 64, "131072MB", "393216MB", "2048MB", "81MB", "64", "8", "10"},
                     Row{8 * gigabyte, 3, "2048MB", "6144MB", "512MB", "5MB", "3", "2", "3"},
                     Row{8 * gigabyte, -1, "2048MB", "6144MB", "512MB", "10MB", "1", "1", "3"}));
 
@@ -58,7 +58,7 @@ TEST(TunedParameters, timescaledb_brings_its_library_and_workers)
     PostgresSettings postgres;
     postgres.extensions = QStringList{"timescaledb"};
     const QMap<QString, QString> tuned = tunedParameters({8 * gigabyte, 4}, postgres);
-    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("timescaledb"));
+    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("timescaledb,pg_stat_statements"));
     EXPECT_EQ(tuned["max_worker_processes"], QStringLiteral("23"));
     EXPECT_EQ(tuned["max_locks_per_transaction"], QStringLiteral("256"));
     EXPECT_EQ(tuned["timescaledb.telemetry_level"], QStringLiteral("off"));
@@ -101,6 +101,7 @@ TEST(TunedParameters, libraries_stand_in_one_list)
     EXPECT_EQ(tunedParameters({gigabyte, 1}, postgres)["shared_preload_libraries"],
               QStringLiteral("timescaledb,pg_stat_statements"));
     postgres.extensions = QStringList{"postgis"};
+    postgres.statementStatistics = false;
     EXPECT_FALSE(tunedParameters({gigabyte, 1}, postgres).contains("shared_preload_libraries"));
 }
 
@@ -125,7 +126,7 @@ TEST(TunedParameters, pg_cron_is_told_its_database)
     PostgresSettings postgres;
     postgres.databases = {Database{"other", "other", {}}, Database{"app", "app", QStringList{"pg_cron"}}};
     const QMap<QString, QString> tuned = tunedParameters({gigabyte, 1}, postgres);
-    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("pg_cron"));
+    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("pg_stat_statements,pg_cron"));
     EXPECT_EQ(tuned["cron.database_name"], QStringLiteral("app"));
     EXPECT_EQ(tuned["cron.use_background_workers"], QStringLiteral("on"));
     postgres.parameters = {{"cron.database_name", "other"}};
@@ -141,7 +142,7 @@ TEST(TunedParameters, the_project_has_the_last_word)
     const QMap<QString, QString> tuned = tunedParameters({64 * gigabyte, 8}, postgres);
     EXPECT_EQ(tuned["shared_buffers"], QStringLiteral("1GB"));
     EXPECT_EQ(tuned["jit"], QStringLiteral("off"));
-    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("timescaledb,auto_explain"));
+    EXPECT_EQ(tuned["shared_preload_libraries"], QStringLiteral("timescaledb,pg_stat_statements,auto_explain"));
     EXPECT_EQ(tuned["effective_cache_size"], QStringLiteral("49152MB")) << "each parameter stands alone";
 }
 
@@ -159,16 +160,10 @@ TEST(TunedParameters, postgresql_takes_what_is_computed)
     }
 }
 
-TEST(ScaledTuning, AppliesOnlyIfTheProjectAsks)
+TEST(ScaledTuning, SuitsHostsWithManyCores)
 {
     const HostSize large{512 * gigabyte, 64};
-    PostgresSettings postgres;
-    const QMap<QString, QString> basic = tunedParameters(large, postgres, {18});
-    EXPECT_EQ(basic, tunedParameters(large, postgres));
-    EXPECT_EQ(basic["max_parallel_workers_per_gather"], "32");
-    EXPECT_FALSE(basic.contains("autovacuum_vacuum_cost_limit"));
-
-    postgres.tuning = howdah::Tuning::Scaled;
+    const PostgresSettings postgres;
     const QMap<QString, QString> scaled = tunedParameters(large, postgres, {18});
     EXPECT_EQ(scaled["max_parallel_workers_per_gather"], "8");
     EXPECT_EQ(scaled["autovacuum_vacuum_cost_limit"], "2000");

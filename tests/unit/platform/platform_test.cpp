@@ -54,9 +54,11 @@ constexpr Known known[] = {
 
 TEST(Platform, each_system_that_is_known)
 {
+    Project project;
+    project.postgres.pgdgVersion = 0; // the version of the table
     for (const Known &one : known) {
         SCOPED_TRACE(std::string(one.id) + ' ' + one.version);
-        const Result<Platform> platform = platformFor(Project(), osOf(one.id, one.idLike, one.version));
+        const Result<Platform> platform = platformFor(project, osOf(one.id, one.idLike, one.version));
         ASSERT_TRUE(platform) << describe(platform.error()).toStdString();
         EXPECT_EQ(platform->postgresVersion, one.postgres);
         EXPECT_EQ(platform->binDir.toStdString(), one.binDir);
@@ -96,6 +98,7 @@ TEST(Platform, packages_of_extensions)
     const auto packageOn = [](const char *id, const char *version, const char *extension, int postgres = 0) {
         Project project;
         project.postgres.version = postgres;
+        project.postgres.pgdgVersion = 17;
         return platformFor(project, osOf(id, "", version))->packageOfExtension(extension).toStdString();
     };
     EXPECT_EQ(packageOn("debian", "13", "pg_partman"), "postgresql-17-partman");

@@ -107,7 +107,7 @@ const std::vector<Case> cases = {
      [](World &w) {
          of(w, "pg2").os.versionId = QStringLiteral("12");
          for (const QString &p : wantedPackages(w.project, w.project.hosts[1], of(w, "pg2")).value_or(QStringList()))
-             of(w, "pg2").candidates.insert(p, QStringLiteral("1"));
+             of(w, "pg2").candidates.insert(p, QStringLiteral("3"));
      },
      "", "plan", problem, "pg1 would run PostgreSQL 17, but pg2 would run PostgreSQL 15"},
     {"LittleMemory", [](World &w) { of(w, "pg1").memory = gibi / 4; }, "pg1", "memory", problem, "not enough memory"},
@@ -221,12 +221,14 @@ const std::vector<Case> cases = {
     {"SourceComesLater",
      [](World &w) {
          w.project.packages.source = PackageSource::Pgdg;
+         w.project.postgres.version = 17;
          of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
      },
      "pg1", "packages", unknown, "adds their source: patroni"},
     {"SourceIsThereAndLacksIt",
      [](World &w) {
          w.project.packages.source = PackageSource::Pgdg;
+         w.project.postgres.version = 17;
          of(w, "pg1").candidates.remove(QStringLiteral("patroni"));
          of(w, "pg1").files.insert(QStringLiteral("/etc/apt/sources.list.d/pgdg.sources"), textFile("Types: deb"));
      },

@@ -25,7 +25,7 @@ struct RockyHost : World {
     }
     PreflightItem probe(const QByteArray &said)
     {
-        host->expect({.contains = QStringLiteral("dnf --assumeno install postgresql17-server"), .out = said});
+        host->expect({.contains = QStringLiteral("dnf --assumeno install postgresql18-server"), .out = said});
         const std::vector<PreflightItem> items = probePackages(
             project, facts, {}, {{project.hosts.front().name, std::make_shared<FakeTransport>(host)}}, {});
         EXPECT_EQ(items.size(), 1U);

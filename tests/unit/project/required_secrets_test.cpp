@@ -23,12 +23,13 @@ const std::string roles = "postgres/superuser postgres/replication postgres/rewi
 
 TEST(RequiredSecrets, S3WithKeys)
 {
-    EXPECT_EQ(needed(saneProject()), roles + " backup/s3-key? backup/s3-key-secret?");
+    EXPECT_EQ(needed(saneProject()), roles + " backup/s3-key? backup/s3-key-secret? backup/cipher-pass");
 }
 
 TEST(RequiredSecrets, InstanceRolesAndOtherRepositoriesNeedNoKeys)
 {
     Project project = saneProject();
+    project.backup.encrypt = false;
     project.backup.s3.credentials = S3Credentials::InstanceRole;
     EXPECT_EQ(needed(project), roles);
     project.backup.type = RepositoryType::Posix;

@@ -29,6 +29,7 @@ inline Project saneProject()
     project.backup.s3.bucket = QStringLiteral("prod-backups");
     project.backup.s3.endpoint = QStringLiteral("s3.eu-central-1.amazonaws.com");
     project.backup.s3.region = QStringLiteral("eu-central-1");
+    project.monitoring.isDeclined = true;
     return project;
 }
 

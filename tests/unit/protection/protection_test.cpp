@@ -23,7 +23,7 @@ protected:
     {
         addEndpoints();
         project.backup.type = RepositoryType::S3;
-        project.backup.test.schedule = weeklyRestoreTest;
+        project.backup.test.schedule = RestoreTestSettings().schedule;
         project.patroni.synchronousMode = SynchronousMode::On;
         project.monitoring.prometheus = true;
         project.monitoring.webhook = true;

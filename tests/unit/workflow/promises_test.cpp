@@ -4,6 +4,7 @@
 #include "core/kit/kit_file.h"
 #include "core/plan/recipes/users/access_state.h"
 #include "core/plan/upgrade_state.h"
+#include "core/project/availability/failover_preset.h"
 #include "core/record/revert.h"
 #include "tests/support/local_script.h"
 #include "tests/support/source_path.h"
@@ -32,6 +33,11 @@ TEST(Promises, TheKitAndTheDeploymentRecordDescribeTheSameCluster)
     ASSERT_TRUE(record);
     Project shared = kit->project;
     shared.ssh = {};
+    // The kit gets the new defaults, and the record keeps the values that ran.
+    applyPreset(FailoverPreset::None, shared.patroni);
+    shared.patroni.selfFencing = false;
+    shared.backup.test.schedule.clear();
+    shared.backup.test.timeLimitMinutes = 7200;
     EXPECT_TRUE(record->project == shared);
     ASSERT_EQ(record->secrets.size(), 5);
     for (const QString &name : record->secrets.keys())

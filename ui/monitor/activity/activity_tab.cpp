@@ -3,7 +3,6 @@
 #include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/journal/host_history.h"
-#include "core/project/suggested_settings.h"
 #include "core/remote/polling.h"
 #include "core/run/survey/survey.h"
 #include "ui/document/tasks.h"
@@ -88,7 +87,7 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     connect(idle_, &QCheckBox::toggled, this, &ActivityTab::restart);
     connect(record_, &QPushButton::clicked, this, [this] {
         workspace_.document.edit(tr("Record statements"), {},
-                                 [](Project &project) { recordStatements(project.postgres); });
+                                 [](Project &project) { project.postgres.statementStatistics = true; });
         requestTask(*this, {TaskId::Plan});
     });
     connect(cancel_, &QPushButton::clicked, this, [this] { askToEnd(SessionEnd::CancelQuery); });
@@ -284,9 +283,8 @@ void ActivityTab::updateButtons()
     const ServerSession *session = sessions_->selected();
     cancel_->setEnabled(!readOnly_ && session != nullptr && session->state == QLatin1String("active"));
     end_->setEnabled(!readOnly_ && session != nullptr);
-    PostgresSettings recording = project_.postgres;
-    recordStatements(recording);
-    record_->setVisible(switch_->current() == Queries && !project_.isForeign() && recording != project_.postgres);
+    record_->setVisible(switch_->current() == Queries && !project_.isForeign()
+                        && !project_.postgres.statementStatistics);
     record_->setEnabled(!readOnly_);
     for (QPushButton *button : {record_, cancel_, end_})
         button->setToolTip(readOnly_ ? tr("Read-only mode is on") : QString());

@@ -1,14 +1,11 @@
 #include "ui/pages/parameters/parameters_page.h"
 
-#include "ui/document/field_bindings.h"
 #include "ui/document/finding_messages.h"
 #include "ui/document/open_checks.h"
 #include "ui/document/tasks.h"
 #include "ui/pages/parameters/parameter_model.h"
 #include "ui/theme/icons.h"
 #include "ui/widgets/cell_delegate.h"
-#include "ui/widgets/forms/field_labels.h"
-#include "ui/widgets/forms/fold.h"
 #include "ui/widgets/forms/form.h"
 #include "ui/widgets/summary_head.h"
 #include "ui/widgets/text.h"
@@ -85,7 +82,9 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     auto *history = new QPushButton(tr("History…"));
     offerTask(*history, {TaskId::Revert});
     head_ = new SummaryHead({history});
-    messages_->addWideField(QStringLiteral("postgres.parameters"), makeTuning());
+    auto *noEditor = new QWidget; // the form shows a message below a field
+    noEditor->setFixedHeight(0);
+    messages_->addWideField(QStringLiteral("postgres.parameters"), noEditor);
     description_->setMinimumHeight(fontMetrics().height());
     body()->addWidget(head_);
     body()->addLayout(tools);
@@ -118,27 +117,6 @@ ParametersPage::ParametersPage(Workspace &workspace, QWidget *parent)
     connect(&workspace_.monitor, &ClusterMonitor::changed, this, &ParametersPage::showCurrent);
     showMessages();
     showCurrent();
-}
-
-QWidget *ParametersPage::makeTuning()
-{
-    const auto field = QStringLiteral("postgres.tuning");
-    auto *tuning = new QComboBox;
-    tuning->addItem(tr("Scaled: also for hosts with many cores"), static_cast<int>(Tuning::Scaled));
-    tuning->addItem(tr("Basic: as in Howdah 0.9"), static_cast<int>(Tuning::Basic));
-    tuning->setAccessibleName(tr("Computed values"));
-    labelField(field, tuning->accessibleName(), accessibleName());
-    (new FieldBindings(workspace_.document, this))
-        ->bind(
-            tuning, field, tr("Change the computed parameters"),
-            [](auto &project) -> auto & { return project.postgres.tuning; });
-    auto *line = new QWidget;
-    auto *row = new QHBoxLayout(line);
-    row->setContentsMargins(0, 0, 0, 0);
-    row->addWidget(new Fold(tuning->accessibleName(), tuning));
-    row->addWidget(tuning);
-    row->addStretch(1);
-    return line;
 }
 
 void ParametersPage::find(const QString &name)

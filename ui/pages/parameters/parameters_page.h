@@ -26,7 +26,6 @@ public:
     void find(const QString &name);
 
 private:
-    [[nodiscard]] QWidget *makeTuning();
     void showSummary();
     void showMessages();
     /// The selected row, or the only one that the filter leaves.

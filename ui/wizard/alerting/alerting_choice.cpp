@@ -11,6 +11,7 @@ AlertingChoice::AlertingChoice(Workspace &workspace, QWidget *parent) : QComboBo
 {
     addItems({tr("None: only while Howdah is open"), tr("Howdah deploys Prometheus and Alertmanager"),
               tr("My own Prometheus"), tr("Both: deployed by Howdah, and my own")});
+    setPlaceholderText(tr("Choose how you are notified"));
     setMaximumWidth(420);
     connect(this, &QComboBox::activated, this, &AlertingChoice::choose);
     connect(&document_, &ProjectDocument::changed, this, &AlertingChoice::follow);
@@ -35,6 +36,7 @@ void AlertingChoice::choose(int entry)
     after.prometheus = deploys;
     after.scrapers = own ? std::exchange(lastScrapers_, {}) : QStringList();
     after.ports = before.ports;
+    after.isDeclined = entry == None;
     document_.edit(tr("Change alerting"), QStringLiteral("monitoring.prometheus"),
                    [&](Project &project) { project.monitoring = after; });
     showEntry(own);
@@ -55,8 +57,10 @@ void AlertingChoice::showEntry(bool own)
 {
     if (own)
         setCurrentIndex(shown_.prometheus ? Both : Own);
+    else if (shown_.prometheus)
+        setCurrentIndex(Deployed);
     else
-        setCurrentIndex(shown_.prometheus ? Deployed : None);
+        setCurrentIndex(shown_.isDeclined ? None : -1);
 }
 
 } // namespace howdah::ui

@@ -21,15 +21,16 @@ std::vector<Meaning> alertingMeanings(const Project &project, const QStringList 
                                   "cluster, or run howdahctl status --nagios from your monitoring system."),
                  State::Off}};
     if (!monitoring.prometheus && !own)
-        return {{AlertingText::tr("You can skip this step"),
-                 AlertingText::tr("Failover and backups work without it. You can add alerting to a running cluster."),
-                 {},
-                 true},
-                {AlertingText::tr("Without a monitoring system"),
-                 AlertingText::tr("Let Howdah deploy Prometheus and Alertmanager. They notify you by e-mail, webhook, "
-                                  "Slack or PagerDuty.")},
-                {AlertingText::tr("With your own Prometheus"),
-                 AlertingText::tr("The hosts provide metrics, and Howdah exports alert rules and a dashboard.")}};
+        return {
+            {AlertingText::tr("Without alerting"),
+             AlertingText::tr("A lost replica, a failed backup or a full disk goes unnoticed while Howdah is closed."),
+             {},
+             true},
+            {AlertingText::tr("Without a monitoring system"),
+             AlertingText::tr("Let Howdah deploy Prometheus and Alertmanager. They notify you by e-mail, webhook, "
+                              "Slack or PagerDuty.")},
+            {AlertingText::tr("With your own Prometheus"),
+             AlertingText::tr("The hosts provide metrics, and Howdah exports alert rules and a dashboard.")}};
     std::vector<Meaning> meanings;
     if (!hosts.isEmpty()) {
         meanings.push_back(

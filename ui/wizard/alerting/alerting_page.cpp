@@ -45,7 +45,7 @@ QSpinBox *numberField(int maximum, const QString &suffix = {})
 } // namespace
 
 AlertingPage::AlertingPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("Alerting"), tr("Optional: be notified of problems while Howdah is closed."), parent),
+    : FormPage(tr("Alerting"), tr("Be notified of problems while Howdah is closed."), parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       testAlert_(new TestAlertRun(workspace, this)),
@@ -249,10 +249,13 @@ void AlertingPage::showFields()
 void AlertingPage::showMessages()
 {
     const Project &project = workspace_.document.project();
+    const QString noScraper = tr("Your Prometheus cannot read the metrics until you enter its address.");
     std::vector<Finding> findings = workspace_.document.openFindings();
     for (Finding &finding : findings) {
         if (finding.rule == QLatin1String("alerting-off"))
             finding.hint = tr("Let Howdah deploy Prometheus, or remove the receivers.");
+        if (finding.rule == QLatin1String(alertingUnansweredRule) && choice_->usesOwnPrometheus())
+            finding = {finding.severity, finding.rule, monitoringKey("scrapers"), noScraper, {}};
     }
     for (const RequiredSecret &secret : monitoringSecrets(project)) {
         if (!workspace_.vault.has(secret.name))
@@ -260,12 +263,8 @@ void AlertingPage::showMessages()
         if (const auto error = receiverSecretError(secret.name, workspace_.vault.secrets().value(secret.name)))
             findings.push_back({Severity::Problem, {}, secret.name, error->what, error->hint});
     }
-    if (choice_->usesOwnPrometheus() && project.monitoring.scrapers.isEmpty())
-        findings.push_back({Severity::Warning,
-                            {},
-                            monitoringKey("scrapers"),
-                            tr("Your Prometheus cannot read the metrics until you enter its address."),
-                            {}});
+    if (choice_->usesOwnPrometheus() && project.monitoring.scrapers.isEmpty() && project.monitoring.prometheus)
+        findings.push_back({Severity::Warning, {}, monitoringKey("scrapers"), noScraper, {}});
     setFieldStates(messagesOf(project, findings), customizedKeys(project));
 }
 

@@ -127,6 +127,7 @@ void RepositoryFields::addTypeField()
     type_->addItems({isFirst ? tr("None: no backups") : tr("None: one repository"), QStringLiteral("AWS S3"),
                      tr("Other S3-compatible storage"), tr("A directory that all hosts share"),
                      QStringLiteral("Azure Blob Storage"), QStringLiteral("SFTP")});
+    type_->setPlaceholderText(tr("Choose where backups are stored"));
     type_->setMaximumWidth(320);
     form_->addField(names_.key("type"), isFirst ? tr("&Repository") : tr("Second repository"), type_,
                     isFirst ? QString() : tr("Receives all WAL and its own backups. Use another site or provider."));
@@ -142,10 +143,9 @@ void RepositoryFields::chooseType()
         otherS3Project_ = workspace_.document.project().id;
     workspace_.document.edit(tr("Choose the repository"), names_.key("type"), [this, choice](Project &project) {
         RepositorySettings &repository = settingsIn(project, names_.number);
-        const bool isNewSecond = names_.number == 2 && repository == RepositorySettings();
         repository.type = typeOfChoice.at(static_cast<size_t>(choice));
-        if (isNewSecond && choice != 0)
-            repository.encrypt = project.backup.encrypt;
+        if (names_.number == 1)
+            project.backup.isDeclined = choice == 0;
         if (names_.number == 2 && choice == 0)
             project.backup.startFromRepository = 1;
         S3Settings &s3 = repository.s3;
@@ -355,7 +355,10 @@ void RepositoryFields::follow()
     const bool keys = isS3 && repository.s3.credentials == S3Credentials::Keys;
     otherS3Project_ = isOther ? std::optional(project.id) : std::nullopt;
     const auto choice = std::find(typeOfChoice.begin(), typeOfChoice.end(), repository.type) - typeOfChoice.begin();
-    type_->setCurrentIndex(isOther ? otherS3Choice : static_cast<int>(choice));
+    if (!any && names_.number == 1 && !project.backup.isDeclined)
+        type_->setCurrentIndex(-1);
+    else
+        type_->setCurrentIndex(isOther ? otherS3Choice : static_cast<int>(choice));
 
     const auto show = [&](Form *form, bool visible, std::initializer_list<const char *> names) {
         for (const char *name : names)

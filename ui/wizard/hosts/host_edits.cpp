@@ -1,5 +1,4 @@
 #include "ui/wizard/hosts/host_edits.h"
-#include "core/project/suggested_settings.h"
 
 #include <QRegularExpression>
 
@@ -113,7 +112,7 @@ void addEmptyMember(Project &project)
 
 Project suggestedProject()
 {
-    Project project = projectWithSuggestedSettings();
+    Project project = newProject();
     for (const char *name : {"pg1", "pg2", "pg3", "lb1"})
         addHost(project, {QLatin1String(name), {}, {}, 0});
     return project;

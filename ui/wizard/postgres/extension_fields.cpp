@@ -131,6 +131,14 @@ void ExtensionsField::change(const QWidget *by)
 void addExtensionFields(Form *form, FormPage &page, FieldBindings &bindings)
 {
     form->addField(extensionsField, PostgresPage::tr("E&xtensions"), new ExtensionsField(bindings));
+    const auto statistics = QStringLiteral("postgres.pg_stat_statements");
+    auto *record = new QCheckBox(PostgresPage::tr("Record statements for Top queries"));
+    page.advanced(PostgresPage::tr("Statistics"))
+        ->addField(statistics, QStringLiteral("pg_stat_statements"), record,
+                   PostgresPage::tr("Turning it on restarts the members."));
+    bindings.bind(
+        record, statistics, PostgresPage::tr("Choose the extensions"),
+        [](auto &project) -> auto & { return project.postgres.statementStatistics; });
     const auto companions = QStringLiteral("postgres.postgis_exclude");
     Form *topic = page.advanced(QStringLiteral("PostGIS"));
     topic->addField(

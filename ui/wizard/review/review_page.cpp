@@ -9,6 +9,7 @@
 #include "ui/widgets/text.h"
 #include "ui/wizard/review/gate_list.h"
 #include "ui/wizard/review/item_view.h"
+#include "ui/wizard/review/new_defaults_card.h"
 #include "ui/wizard/review/plan_model.h"
 #include "ui/wizard/review/plan_summary_view.h"
 #include "ui/wizard/review/stale_files_card.h"
@@ -37,6 +38,7 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
       running_(new InlineQuestion(Tone::Accent)),
       notice_(new InlineQuestion(Tone::Warn)),
       staleFiles_(new StaleFilesCard(workspace)),
+      newDefaults_(new NewDefaultsCard(workspace)),
       tabs_(new QTabWidget),
       filter_(new QLineEdit),
       tree_(new QTreeView),
@@ -60,6 +62,8 @@ ReviewPage::ReviewPage(Workspace &workspace, QWidget *parent)
     body()->addWidget(notice_);
     body()->addWidget(staleFiles_);
     connect(staleFiles_, &StaleFilesCard::compareRequested, this, &ReviewPage::compare);
+    body()->addWidget(newDefaults_);
+    connect(newDefaults_, &NewDefaultsCard::compareRequested, this, &ReviewPage::compare);
     body()->addWidget(tabs_, 1);
     notice_->setVisible(false);
 
@@ -199,6 +203,7 @@ void ReviewPage::refresh()
         if (shown_)
             history_.read(shown_->project.cluster);
         staleFiles_->setComparison(shown_);
+        newDefaults_->setComparison(shown_);
         showPlan();
     }
     // An empty list would report that there are no blockers.

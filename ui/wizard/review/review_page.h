@@ -21,6 +21,7 @@ class Card;
 class EmptyText;
 class GateList;
 class InlineQuestion;
+class NewDefaultsCard;
 class StaleFilesCard;
 class ItemView;
 class PlanModel;
@@ -82,6 +83,7 @@ private:
     InlineQuestion *running_;
     InlineQuestion *notice_;
     StaleFilesCard *staleFiles_;
+    NewDefaultsCard *newDefaults_;
     QTabWidget *tabs_;
     QLineEdit *filter_;
     QTreeView *tree_;

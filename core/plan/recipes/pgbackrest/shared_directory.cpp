@@ -5,6 +5,7 @@
 #include "core/plan/recipes/adoption/take_over.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/restore/start_from_backup.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
 #include "core/tools/host_script.h"
@@ -158,7 +159,10 @@ void planSharedDirectory(const PlanContext &context, const Repository &repositor
         return;
     // A rebuilt member is a repair, and so is any new member of a cluster whose directory is not shared anyway.
     const auto isAdded = [&](const Host *member) { return isAddedMember(context, *member); };
-    const bool isRequired = user == nullptr || (withoutStanza.isEmpty() && std::ranges::any_of(readers, isAdded));
+    // So is a new cluster that starts from the backups in it.
+    const bool isRecovery = startsFromBackup(context) && hasRepositoryDirectory(context.factsOf(writer), repository);
+    const bool isRequired = (user == nullptr && !isRecovery)
+                            || (user != nullptr && withoutStanza.isEmpty() && std::ranges::any_of(readers, isAdded));
     planMarkers(context, repository, writer, readers, isRequired, plan);
 }
 

@@ -69,7 +69,7 @@ void postponeUnread(const PlanContext &context, PlanBuilder &plan)
             PlanText::tr("could not read the roles, databases and tablespaces on %1: %2").arg(facts.host, *fault),
             hint));
     const PostgresFacts *server = facts.postgres.found();
-    for (const Database &database : context.project.postgres.databases) {
+    for (const Database &database : deployedDatabases(context.project.postgres)) {
         const DatabaseFact *found = server == nullptr ? nullptr : databaseNamed(*server, database.name);
         if (found != nullptr && found->extensions.fault() && !database.extensions.isEmpty())
             plan.postpone(refusal(
@@ -209,6 +209,15 @@ void refuseOwnerChanges(const Project &project, const PostgresFacts &server, Pla
     }
 }
 
+QString creationText(const QString &database, const QStringList &extensions)
+{
+    if (extensions.isEmpty())
+        return PlanText::tr("Create database %1").arg(database);
+    return (database == u"postgres" ? PlanText::tr("Create %2 in database %1")
+                                    : PlanText::tr("Create database %1 with %2"))
+        .arg(database, extensions.join(QStringLiteral(", ")));
+}
+
 void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &plan)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -238,11 +247,13 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
                              })}));
         step.note(unknownPasswordNotes(context, owner));
     }
-    for (const Database &database : context.project.postgres.databases) {
+    for (const Database &database : deployedDatabases(context.project.postgres)) {
         const QStringList extensions = extensionSet(database, context.project.postgres);
-        std::vector<Command> commands = {ask(postgres, [&](const Command &psql) {
-            return psql.withInput((guard + createDatabaseSql(database)).toUtf8());
-        })};
+        std::vector<Command> commands;
+        if (database.name != postgres || extensions.isEmpty())
+            commands.push_back(ask(postgres, [&](const Command &psql) {
+                return psql.withInput((guard + createDatabaseSql(database)).toUtf8());
+            }));
         if (!database.extensions.isEmpty()) {
             // One that follows need not have the database yet, so that it is entered behind the guard.
             const QString enter = QStringLiteral("\\connect %1\n").arg(sqlIdentifier(database.name));
@@ -250,16 +261,13 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
             commands.push_back(ask(unlessFollowing ? postgres : database.name,
                                    [&](const Command &psql) { return psql.withInput(sql.toUtf8()); }));
         }
-        step.add(Act{
-            extensions.isEmpty()
-                ? PlanText::tr("Create database %1").arg(database.name)
-                : PlanText::tr("Create database %1 with %2").arg(database.name, extensions.join(QStringLiteral(", "))),
-            [name = database.name, extensions](const HostFacts &found) {
-                return !lacksDatabaseOrExtension(found, name, extensions);
-            },
-            commands,
-            {},
-            {}});
+        step.add(Act{creationText(database.name, extensions),
+                     [name = database.name, extensions](const HostFacts &found) {
+                         return !lacksDatabaseOrExtension(found, name, extensions);
+                     },
+                     commands,
+                     {},
+                     {}});
     }
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), context.paths.patroniUnit(),
                                         QStringLiteral("-n"), QStringLiteral("40"), QStringLiteral("--no-pager"),
@@ -268,6 +276,14 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
 }
 
 } // namespace
+
+std::vector<Database> deployedDatabases(const PostgresSettings &postgres)
+{
+    std::vector<Database> databases = postgres.databases;
+    if (postgres.statementStatistics)
+        databases.push_back({QStringLiteral("postgres"), {}, {QStringLiteral("pg_stat_statements")}});
+    return databases;
+}
 
 void planDatabases(const PlanContext &context, PlanBuilder &plan)
 {

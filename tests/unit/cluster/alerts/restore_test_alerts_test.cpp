@@ -15,7 +15,7 @@ protected:
     {
         project.backup.test.schedule = "Sun *-*-* 05:00:00";
         for (const char *host : {"pg1", "pg2", "pg3"}) {
-            facts[host].units["restore_test_demo.timer"].active = "active";
+            facts[host].units["restore_test_demo.timer"] = {"loaded", "active", {}, {}, {}};
             facts[host].files["/var/lib/howdah-restore-test/demo.scheduled"].content =
                 Secret(QByteArray::number(since.toSecsSinceEpoch()) + '\n');
         }
@@ -30,6 +30,14 @@ protected:
         return found.join(", ").toStdString();
     }
 };
+
+TEST_F(RestoreTestAlerts, AScheduleThatIsNotDeployedYetRaisesNothing)
+{
+    project.backup.test = {};
+    for (const char *host : {"pg1", "pg2", "pg3"})
+        facts[host].units["restore_test_demo.timer"] = {};
+    EXPECT_EQ(raised(), "");
+}
 
 TEST_F(RestoreTestAlerts, WithoutAScheduleOnlyAFailureIsReported)
 {

@@ -67,7 +67,7 @@ TEST_F(WhatIf, TheReplicaThatLacksLeastTakesOver)
     EXPECT_TRUE(loss.serviceGoesOn);
     ASSERT_EQ(loss.candidates.size(), 2U);
     EXPECT_EQ(loss.candidates.front().member, "pg3");
-    EXPECT_TRUE(loss.sentence.startsWith("If pg1 fails now: the most advanced replica is promoted in about 20 to 45 s"))
+    EXPECT_TRUE(loss.sentence.startsWith("If pg1 fails now: the most advanced replica is promoted in about 25 to 40 s"))
         << loss.sentence.toStdString();
 }
 

@@ -8,7 +8,9 @@ namespace {
 QJsonObject asWanted()
 {
     return {{"ttl", 30},
-            {"loop_wait", 10},
+            {"loop_wait", 5},
+            {"primary_start_timeout", 25},
+            {"failsafe_mode", true},
             {"retry_timeout", 10},
             {"maximum_lag_on_failover", 1048576},
             {"postgresql", QJsonObject{{"use_pg_rewind", true},
@@ -129,14 +131,18 @@ TEST(ConfigDrift, OnlyManagedFailoverKeysAreCompared)
     config.insert("failsafe_mode", true);
     config.insert("primary_start_timeout", 10);
     Project project = newProject();
+    project.patroni.failsafeMode = FailsafeMode::Unmanaged;
+    project.patroni.primaryStartTimeout.reset();
     EXPECT_TRUE(configDrift(project, config).empty());
 
-    project.patroni.failsafeMode = FailsafeMode::On;
-    project.patroni.primaryStartTimeout = 25;
-    const std::vector<DriftItem> drift = configDrift(project, asWanted());
+    project = newProject();
+    config.remove("failsafe_mode");
+    config.remove("primary_start_timeout");
+    const std::vector<DriftItem> drift = configDrift(project, config);
     ASSERT_EQ(drift.size(), 2U) << "an absent key has Patroni's default";
     EXPECT_EQ(drift[0].found, "300");
     EXPECT_EQ(drift[1].apply.changes, (QJsonObject{{"failsafe_mode", true}}));
+    config.insert("primary_start_timeout", 10);
     takeIntoProject(project, {{"primary_start_timeout", 10}}, config);
     EXPECT_EQ(project.patroni.primaryStartTimeout, 10);
 }

@@ -1,4 +1,5 @@
 #include "core/cluster/discovery/running_cluster.h"
+#include "core/project/availability/failover_preset.h"
 
 #include <gtest/gtest.h>
 
@@ -139,6 +140,8 @@ TEST(ProjectFromMembers, WithoutLeaderAndConfigurationItIsStillAProject)
     ASSERT_TRUE(made);
     EXPECT_EQ(made->project.patroni, [] {
         PatroniSettings defaults;
+        applyPreset(FailoverPreset::None, defaults);
+        defaults.selfFencing = false;
         return defaults;
     }());
     EXPECT_TRUE(made->notes.join(' ').contains("currently has no leader"));

@@ -3,7 +3,6 @@
 #include "core/facts/member/requirements.h"
 #include "core/platform/platform.h"
 #include "core/project/cluster_paths.h"
-#include "core/project/suggested_settings.h"
 #include "tests/support/local_script.h"
 #include "tests/unit/plan/plan_text.h"
 #include "tests/unit/plan/scenarios.h"
@@ -81,17 +80,18 @@ TEST(RequiredVersions, PostgreSQL19NeedsNewPrograms)
     EXPECT_EQ(codesOf(hosts), "");
 }
 
-TEST(RequiredVersions, OnlyANewProjectGetsTheNewestPostgreSQLOfPgdg)
+TEST(RequiredVersions, TheDefaultIsTheNewestPostgreSQLOfPgdg)
 {
     const auto versionOn = [](const Project &project, Release release) {
         return platformFor(project, bareHost({}, release).os).value_or(Platform()).postgresVersion;
     };
-    Project project = projectWithSuggestedSettings();
+    Project project = newProject();
     EXPECT_EQ(versionOn(project, Release::Rocky9), 18);
     EXPECT_EQ(versionOn(project, Release::Ubuntu2404), 16);
-    EXPECT_EQ(versionOn(plainProject(), Release::Rocky9), 17);
     project.packages.source = PackageSource::Pgdg;
     EXPECT_EQ(versionOn(project, Release::Ubuntu2404), 18);
+    project.postgres.pgdgVersion = 0;
+    EXPECT_EQ(versionOn(project, Release::Rocky9), 17);
     project.postgres.version = 15;
     EXPECT_EQ(versionOn(project, Release::Ubuntu2404), 15);
 }

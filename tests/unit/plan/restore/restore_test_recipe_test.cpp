@@ -19,6 +19,7 @@ std::string membersWithTimer(const Simulation &hosts)
 TEST(RestoreTestRecipe, TheTimerFollowsTheProjectAndRestartsNoService)
 {
     Simulation hosts(fullProject());
+    hosts.project.backup.test.schedule.clear();
     hosts.run();
     EXPECT_EQ(membersWithTimer(hosts), "");
 

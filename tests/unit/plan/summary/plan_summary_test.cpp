@@ -51,12 +51,13 @@ TEST(PlanSummary, DescribesANewCluster)
   Endpoints        Read/write: 10.1.0.20:5000
                    Read-only: 10.1.0.20:5001
                    Client networks: 10.2.0.0/16; TLS is required
-  Failover         Timing: Custom; replication: asynchronous
-                   If the leader’s host fails, writes stop for about 20 to 45 s.
-                   If PostgreSQL crashes, it is restarted, or a replica is promoted within about 325 s.
-                   Unreplicated commits are lost: at most 1 MiB of WAL, plus that of the last 30 s.
-  Backups          S3 bucket prod-backups at s3.eu-central-1.amazonaws.com, not encrypted
+  Failover         Timing: Normal; replication: asynchronous
+                   If the leader’s host fails, writes stop for about 25 to 40 s.
+                   If PostgreSQL crashes, it is restarted, or a replica is promoted within about 40 s.
+                   Unreplicated commits are lost: at most 1 MiB of WAL, plus that of the last 30 s. A failover after a crash can lose commits that a restart would have kept.
+  Backups          S3 bucket prod-backups at s3.eu-central-1.amazonaws.com, encrypted
                    Full: Sun 01:00:00; differential: Mon..Sat 01:00:00; retention in days: 7
+                   Restore test: Sun 05:00:00
   Restarts         None
   Downtime         None: the cluster is new
   Warnings         pg1: the deployment lets clients log in as postgres, with superuser or replication privileges
@@ -79,7 +80,8 @@ TEST(PlanSummary, NamesANewReplicaAndOnlyItsDisk)
     EXPECT_EQ(joined(summary.changes), "Add replica pg4\n"
                                        "Update the access rules in pg_hba.conf\n"
                                        "Update patroni_prod.yml, hba_proto.txt (pg1, pg2, pg3)\n"
-                                       "Update haproxy.cfg (lb1)");
+                                       "Update haproxy.cfg (lb1)\n"
+                                       "Schedule restore tests (pg1, pg2, pg3)");
     ASSERT_EQ(summary.disks.size(), 1U);
     EXPECT_EQ(summary.disks.front().host, "pg4");
     EXPECT_EQ(joined(summary.downtime), "None expected");

@@ -86,8 +86,8 @@ TEST(Reductions, OfTheStartTimeoutAndTheNumberOfStandbys)
 {
     Simulation simulation = converged(fullProject());
     simulation.project.patroni.synchronousMode = SynchronousMode::Off;
-    simulation.project.patroni.primaryStartTimeout = 25;
-    EXPECT_THAT(reductionsIn(simulation), HasSubstr("primary_start_timeout is lowered from 300 to 25 s"));
+    simulation.project.patroni.primaryStartTimeout = 15;
+    EXPECT_THAT(reductionsIn(simulation), HasSubstr("primary_start_timeout is lowered from 25 to 15 s"));
     EXPECT_EQ(after([](Project &p) { p.patroni.primaryStartTimeout = 25; }), "") << "synchronous mode loses nothing";
 
     simulation = carefulCluster();

@@ -88,7 +88,7 @@ TEST(FailoverSettings, ExpectedDowntime)
 {
     const ExpectedFailover fast = expectedFailover(withPreset(FailoverPreset::Fast));
     EXPECT_EQ(std::tuple(fast.hostLossFrom, fast.hostLossTo, fast.crashTo), std::tuple(15, 30, 30));
-    PatroniSettings patroni;
+    PatroniSettings patroni = withPreset(FailoverPreset::None);
     EXPECT_EQ(expectedFailover(patroni).crashTo, 325);
     patroni.primaryStartTimeout = 0;
     EXPECT_EQ(expectedFailover(patroni).crash, "If PostgreSQL crashes, a replica is promoted within about 15 s.");
@@ -100,7 +100,7 @@ TEST(FailoverSettings, ExpectedDataLoss)
 {
     const auto loss = [](const PatroniSettings &patroni) { return expectedFailover(patroni).dataLoss.toStdString(); };
     EXPECT_THAT(loss({}), HasSubstr("1 MiB of WAL, plus that of the last 30 s"));
-    EXPECT_THAT(loss({}), Not(HasSubstr("restart")));
+    EXPECT_THAT(loss(withPreset(FailoverPreset::None)), Not(HasSubstr("restart")));
     PatroniSettings patroni = withPreset(FailoverPreset::Fast);
     EXPECT_THAT(loss(patroni), HasSubstr("commits that a restart would have kept"));
     patroni.synchronousMode = SynchronousMode::On;
@@ -119,7 +119,7 @@ TEST(FailoverSettings, AreReadFromTheDynamicConfiguration)
     EXPECT_EQ(live.primaryStartTimeout, 40);
     EXPECT_EQ(live.failsafeMode, FailsafeMode::On);
     EXPECT_EQ(replicationModeText(live), "quorum commit (2 replicas), strict");
-    EXPECT_EQ(liveSettings(live, {{"synchronous_node_count", 2}}), PatroniSettings());
+    EXPECT_EQ(liveSettings(live, {{"synchronous_node_count", 2}, {"loop_wait", 10}}), withPreset(FailoverPreset::None));
 }
 
 } // namespace

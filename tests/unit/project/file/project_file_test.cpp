@@ -222,7 +222,7 @@ TEST(ProjectFile, ASmallProjectIsAShortFile)
         QStringLiteral("Types: deb\nURIs: https://example.org/apt\nSuites: trixie\n");
     project.postgres = {};
     project.postgres.databases.push_back({QStringLiteral("app"), QStringLiteral("app"), {QStringLiteral("pg_trgm")}});
-    EXPECT_EQ(formatProject(project).toStdString(), R"(howdah: 1
+    EXPECT_EQ(formatProject(project).toStdString(), R"(howdah: 2
 id: 0b9f2a4e-6f0c-4e51-9d53-6a1b0c7d2e3f
 cluster: prod
 
@@ -251,7 +251,6 @@ packages:
       Suites: trixie
 
 postgres:
-  port: 5432
   databases:
     - name: app
       owner: app
@@ -264,15 +263,14 @@ backup:
     endpoint: s3.eu-central-1.amazonaws.com
     region: eu-central-1
 
-haproxy:
-  primary_port: 5000
-  replica_port: 5001
+monitoring:
+  alerting: none
 )");
 }
 
 TEST(ProjectFile, MissingKeysTakeTheDefaults)
 {
-    const Result<Project> project = parseProject("howdah: 1\n", QStringLiteral("x"));
+    const Result<Project> project = parseProject("howdah: 2\n", QStringLiteral("x"));
     ASSERT_TRUE(project.has_value());
     EXPECT_TRUE(*project == Project());
 }
@@ -280,7 +278,7 @@ TEST(ProjectFile, MissingKeysTakeTheDefaults)
 TEST(ProjectFile, SectionsWithoutContentAreDefaults)
 {
     const Result<Project> project = parseProject(
-        "howdah: 1\nssh:\nhosts:\npostgres:\n  databases:\n  parameters:\nbackup: {}\n", QStringLiteral("x"));
+        "howdah: 2\nssh:\nhosts:\npostgres:\n  databases:\n  parameters:\nbackup: {}\n", QStringLiteral("x"));
     ASSERT_TRUE(project.has_value()) << describe(project.error()).toStdString();
     EXPECT_TRUE(*project == Project());
 }

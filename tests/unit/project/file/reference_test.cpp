@@ -34,7 +34,8 @@ TEST(ProjectReference, ShowsTheDefaults)
     file.close();
     const Result<Project> read = loadProject(file.fileName());
     ASSERT_TRUE(read) << describe(read.error()).toStdString();
-    const Project usual;
+    Project usual;
+    usual.backup.isDeclined = usual.monitoring.isDeclined = true; // these two have no default
     EXPECT_EQ(read->os, usual.os);
     EXPECT_EQ(read->disks, usual.disks);
     EXPECT_EQ(read->packages, usual.packages);
@@ -44,6 +45,9 @@ TEST(ProjectReference, ShowsTheDefaults)
     EXPECT_EQ(read->backup, usual.backup);
     EXPECT_EQ(read->haproxy, usual.haproxy);
     EXPECT_EQ(read->security, usual.security);
+    EXPECT_EQ(read->pooler, usual.pooler);
+    EXPECT_EQ(read->monitoring, usual.monitoring);
+    EXPECT_EQ(read->peerSite, usual.peerSite);
     EXPECT_EQ(read->thresholds, usual.thresholds);
     EXPECT_EQ(read->acceptedWarnings, usual.acceptedWarnings);
 }

@@ -82,7 +82,8 @@ TEST(MonitoringRules, ReportAlertsThatReachNobody)
               }),
               "no-warning-receiver monitoring.pagerduty");
     EXPECT_EQ(findingsAfter([](auto &m) { m.heartbeat = false; }), "no-heartbeat monitoring.heartbeat");
-    EXPECT_EQ(findingsAfter([](auto &m) { m.prometheus = false; }), "alerting-off monitoring.prometheus");
+    EXPECT_EQ(findingsAfter([](auto &m) { m.prometheus = false; }),
+              "alerting-unanswered monitoring.prometheus, alerting-off monitoring.prometheus");
 }
 
 TEST(MonitoringRules, CheckHostsAndRetention)
@@ -99,6 +100,7 @@ TEST(MonitoringRules, CheckOnlyThePortsInUse)
     EXPECT_EQ(findingsAfter([](auto &m) { m.ports.prometheus = 8008; }), "");
     EXPECT_EQ(findingsAfter([](auto &m) {
                   m = {};
+                  m.isDeclined = true;
                   m.ports.node = 8008;
               }),
               "");

@@ -209,7 +209,13 @@ INSTANTIATE_TEST_SUITE_P(
 INSTANTIATE_TEST_SUITE_P(
     Backup, Validation,
     testing::ValuesIn(std::vector<Change>{
-        {"None", [](P &p) { p.backup.type = RepositoryType::None; }, "no-backup", "backup.type", warning},
+        {"Unanswered", [](P &p) { p.backup.type = RepositoryType::None; }, "backup-unanswered", "backup.type"},
+        {"None",
+         [](P &p) {
+             p.backup.type = RepositoryType::None;
+             p.backup.isDeclined = true;
+         },
+         "no-backup", "backup.type", warning},
         {"NoBucket", [](P &p) { p.backup.s3.bucket.clear(); }, "s3-bucket", "backup.s3.bucket"},
         {"BucketUrl", [](P &p) { p.backup.s3.bucket = q("s3://prod"); }, "s3-bucket", "backup.s3.bucket"},
         {"BucketUpper", [](P &p) { p.backup.s3.bucket = q("Prod"); }, "s3-bucket", "backup.s3.bucket"},

@@ -36,6 +36,7 @@ TEST(ValidationOrder, ProblemsFirstThenAsTheFileHasThem)
     Project project = completeProject();
     project.haproxy.primaryPort = 0;
     project.backup.type = RepositoryType::None;
+    project.backup.isDeclined = true;
     project.postgres.version = 9;
     project.cluster.clear();
     project.hosts[0].roles.erase(Role::Postgres);
@@ -51,7 +52,7 @@ TEST(ValidationOrder, AnEmptyProjectAsksForTheFirstStepsOnly)
     QStringList rules;
     for (const Finding &finding : validate(newProject()))
         rules.append(finding.rule);
-    EXPECT_EQ(rules.join(QLatin1Char(' ')).toStdString(), "cluster-name hosts no-backup");
+    EXPECT_EQ(rules.join(QLatin1Char(' ')).toStdString(), "cluster-name hosts backup-unanswered alerting-unanswered");
 }
 
 TEST(ValidationTexts, EvenVotersAreExplained)

@@ -73,6 +73,7 @@ TEST(ProjectDocument, AcceptedWarningsAreSettled)
 {
     Project project = sampleProject();
     project.backup.type = RepositoryType::None;
+    project.backup.isDeclined = true;
     ProjectDocument document;
     document.reset(project, {});
     ASSERT_FALSE(document.openFindings().empty());

@@ -107,7 +107,7 @@ TEST_F(DeployPages, CountsStepsAndFillsTheLogs)
     SampleRun run(workspace->document.project());
     run.runSteps(10);
     workspace->deployment.replay(run.compared, run.events, {});
-    EXPECT_TRUE(says("10 of 42 steps done"));
+    EXPECT_TRUE(says(qPrintable(QStringLiteral("10 of %1 steps done").arg(run.compared->plan.steps.size()))));
     EXPECT_TRUE(page.logs()->isVisible());
     EXPECT_TRUE(page.logs()->log("pg1")->view()->visibleText().contains("1 Install packages"));
     EXPECT_GT(page.logs()->merged()->buffer().size(), page.logs()->log("pg1")->view()->buffer().size());
@@ -294,7 +294,7 @@ TEST_F(DeployPages, ASecondRunStartsWithAnEmptyPage)
     again.runSteps(2);
     workspace->deployment.replay(again.compared, again.events, {});
     EXPECT_FALSE(says("The old failure"));
-    EXPECT_TRUE(says("2 of 42 steps done"));
+    EXPECT_TRUE(says(qPrintable(QStringLiteral("2 of %1 steps done").arg(again.compared->plan.steps.size()))));
 }
 
 TEST_F(DeployPages, ARealRunEndsInItsFailure)

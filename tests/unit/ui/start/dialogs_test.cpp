@@ -116,7 +116,7 @@ TEST_F(ImportDialogTest, TheFileIsShownBesideItsProjectWithoutAPassword)
     for (const QPlainTextEdit *view : dialog_.findChildren<QPlainTextEdit *>())
         shown += view->toPlainText();
     EXPECT_TRUE(shown.contains("pg_cluster")) << "the file";
-    EXPECT_TRUE(shown.contains("howdah: 1")) << "the project";
+    EXPECT_TRUE(shown.contains("howdah: 2")) << "the project";
     EXPECT_FALSE(shown.contains("hunter2"));
 }
 

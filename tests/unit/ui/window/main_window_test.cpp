@@ -158,7 +158,7 @@ TEST_F(MainWindowTest, LinesThatNobodyUnderstandsKeepNobodyOutAndAreNotLostUnask
         ASSERT_TRUE(file.open(QIODevice::WriteOnly));
         file.write(formatProject(sampleProject()) + more);
     };
-    writeFile("monitoring: {grafana: true}\n");
+    writeFile("pooler: {grafana: true}\n");
     window_.openProject(path);
     const ui::ProjectDocument &document = window_.workspace().document;
     EXPECT_EQ(document.project(), sampleProject());
@@ -166,7 +166,7 @@ TEST_F(MainWindowTest, LinesThatNobodyUnderstandsKeepNobodyOutAndAreNotLostUnask
     action("Save")->trigger();
     auto *question = window_.findChild<QMessageBox *>();
     ASSERT_NE(question, nullptr);
-    EXPECT_TRUE(question->informativeText().contains("monitoring")) << question->informativeText().toStdString();
+    EXPECT_TRUE(question->informativeText().contains("pooler")) << question->informativeText().toStdString();
     question->button(QMessageBox::Cancel)->click();
 
     // Corrected in an editor, without a change of the project.

@@ -86,7 +86,7 @@ TEST(Step, AlertingIsOffByDefaultAndReportsItsOwnSecrets)
         EXPECT_TRUE(waitUntil([&] { return workspace->vault.status() == ui::SecretVault::Status::Open; }));
         return ui::statusOf(WizardStep::Alerting, *workspace);
     };
-    EXPECT_EQ(status(), (ui::StepStatus{State::Off, "optional, off"}));
+    EXPECT_EQ(status(), (ui::StepStatus{State::Off, "none"}));
     workspace->document.edit("Deploy", {}, [](Project &project) { project.monitoring.prometheus = true; });
     EXPECT_EQ(status().state, State::Problem) << "no receiver";
     workspace->document.edit("Webhook", {}, [](Project &project) { project.monitoring.webhook = true; });
@@ -252,7 +252,7 @@ TEST(SetupView, BackAndNextStayInPlace)
         QCoreApplication::processEvents();
         QList<QRect> places;
         for (const QPushButton *button : view.findChildren<QPushButton *>()) {
-            if (button->isVisible() && button->text() != "Show problem" && button->text() != "Skip to Review")
+            if (button->isVisible() && button->text() != "Show problem")
                 places << QRect(button->mapTo(&view, QPoint()), button->size());
         }
         ASSERT_EQ(places.size(), 2);

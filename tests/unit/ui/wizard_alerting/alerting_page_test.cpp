@@ -96,7 +96,7 @@ TEST(AlertingPage, AChoiceRemovesUnusedSettingsAndReturningRestoresThem)
     QTest::keyClick(shown.choice, Qt::Key_Up);
     EXPECT_TRUE(shown.monitoring() == projectWithAlerting().monitoring);
     QTest::keyClick(shown.choice, Qt::Key_Up);
-    EXPECT_TRUE(shown.monitoring() == MonitoringSettings());
+    EXPECT_TRUE(shown.monitoring() == sampleProject().monitoring);
     QTest::keyClick(shown.choice, Qt::Key_End);
     EXPECT_TRUE(shown.monitoring() == projectWithBoth().monitoring);
 }
@@ -159,10 +159,21 @@ TEST(AlertingPage, AUrlGoesToTheSecretsAndIsValidated)
     EXPECT_EQ(shownLabels(shown.page, error->what.right(12)), 1);
 }
 
+TEST(AlertingPage, NoAlertingIsAChoiceThatTheUserMakes)
+{
+    Project project = sampleProject();
+    project.monitoring = {};
+    ShownAlerting shown(project);
+    EXPECT_EQ(shown.choice->currentIndex(), -1);
+    QTest::keyClick(shown.choice, Qt::Key_Down);
+    EXPECT_TRUE(shown.monitoring().isDeclined);
+}
+
 TEST(AlertingPage, ReceiversWithoutPrometheusStayEditable)
 {
     Project project = projectWithAlerting();
     project.monitoring.prometheus = false;
+    project.monitoring.isDeclined = true;
     ShownAlerting shown(project);
     EXPECT_EQ(shownLabels(shown.page, "or remove the receivers"), 1);
     EXPECT_TRUE(shown.page.reveal("monitoring.email.to"));

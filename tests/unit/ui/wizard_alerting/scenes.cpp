@@ -41,6 +41,7 @@ void showAdvanced(ui::AlertingPage &page)
 
 Project withMonitoring(Project project, const std::function<void(MonitoringSettings &)> &change)
 {
+    project.monitoring.isDeclined = false;
     change(project.monitoring);
     return project;
 }
@@ -96,6 +97,7 @@ std::vector<Scene> alertingScenes()
     Project foreign = sampleProject();
     foreign.patroni.foreign.unit = "patroni.service";
     return {
+        alertingScene("alerting-unanswered", withMonitoring(sampleProject(), [](MonitoringSettings &) {})),
         alertingScene("alerting-off", sampleProject()),
         alertingScene("alerting-chosen", withMonitoring(sampleProject(), deploy)),
         alertingScene("alerting-tested", projectWithAlerting(),

@@ -346,6 +346,17 @@ TEST(BackupsMeaning, TheWindowFollowsFromTheRetention)
     EXPECT_EQ(ui::backupsMeanings(project)[0].state, ui::State::Warning);
 }
 
+TEST(BackupsPage, NoBackupsIsAChoiceThatTheUserMakes)
+{
+    Project project = sampleProject();
+    project.backup = {};
+    const Shown shown(project);
+    EXPECT_EQ(qobject_cast<QComboBox *>(shown.editor("backup.type"))->currentIndex(), -1);
+    EXPECT_TRUE(shown.workspace->document.hasProblems());
+    shown.choose("None: no backups");
+    EXPECT_FALSE(shown.workspace->document.hasProblems());
+}
+
 TEST(BackupsPage, PassingOverOtherRepositoriesKeepsTheEndpoint)
 {
     Project project = sampleProject();

@@ -100,6 +100,14 @@ TEST_F(HostsPageTest, ANewClusterNeedsOnlyANameAUserAndFourAddresses)
     EXPECT_EQ(project().ssh.user, "admin");
     EXPECT_EQ(project().findHost("pg2")->address, "10.1.0.12");
     EXPECT_EQ(project().findHost("lb1")->address, "10.1.0.20");
+    Project omitted; // a file with no optional key
+    omitted.id = project().id;
+    omitted.cluster = project().cluster;
+    omitted.ssh = project().ssh;
+    omitted.hosts = project().hosts;
+    EXPECT_EQ(project(), omitted);
+    workspace->document.edit(
+        "Answer", {}, [](Project &answered) { answered.backup.isDeclined = answered.monitoring.isDeclined = true; });
     EXPECT_FALSE(workspace->document.hasProblems());
 }
 

@@ -51,6 +51,20 @@ std::shared_ptr<ui::ComparedPlan> withLongerRetention(ui::Workspace &workspace)
     return comparedWith(workspace, cluster.facts);
 }
 
+std::shared_ptr<ui::ComparedPlan> ofEarlierRelease(const ui::Workspace &workspace)
+{
+    Project former = workspace.document.project();
+    former.patroni.selfFencing = false;
+    former.backup.test.schedule.clear();
+    Simulation cluster = converged(former);
+    recordAs(cluster, "alice");
+    ClusterRecord record = recordIn(cluster.facts, former.cluster).record.value_or(ClusterRecord());
+    record.hasFormerDefaults = record.wasOfFormat1 = true;
+    for (const Host *member : former.withRole(Role::Postgres))
+        putRecord(cluster.facts[member->name], former.cluster, formatRecord(record));
+    return comparedWith(workspace, cluster.facts);
+}
+
 std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace)
 {
     ClusterFacts facts = converged(workspace.document.project()).facts;

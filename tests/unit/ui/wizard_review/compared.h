@@ -14,6 +14,8 @@ namespace howdah::test {
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> changedByAColleague(const ui::Workspace &workspace);
 /// Raises the retention in the project of a cluster that has a deployment record.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> withLongerRetention(ui::Workspace &workspace);
+/// The cluster as an earlier release deployed it, without self-fencing and restore tests.
+[[nodiscard]] std::shared_ptr<ui::ComparedPlan> ofEarlierRelease(const ui::Workspace &workspace);
 /// Adds pg4 to the project, and compares that with the cluster as it ran before.
 [[nodiscard]] std::shared_ptr<ui::ComparedPlan> withNewReplica(ui::Workspace &workspace);
 /// The hosts of plainProject(), deployed, whose repositories have that version of PostgreSQL.

@@ -273,7 +273,10 @@ TEST_F(ReviewPages, AComparisonThatReachesNobodySaysWho)
 
 TEST_F(ReviewPages, WarningsAreAcceptedHere)
 {
-    workspace->document.edit("No backups", {}, [](Project &project) { project.backup.type = RepositoryType::None; });
+    workspace->document.edit("No backups", {}, [](Project &project) {
+        project.backup.type = RepositoryType::None;
+        project.backup.isDeclined = true;
+    });
     workspace->comparison.show(comparedWith(*workspace, bareFacts(workspace->document.project())));
     ASSERT_FALSE(page.canDeploy());
     for (const Finding &finding : workspace->document.openFindings()) {

@@ -66,6 +66,9 @@ std::vector<Scene> reviewScenes()
               [](ui::Workspace &workspace, ui::ReviewPage &) {
                   workspace.comparison.show(comparedWith(workspace, bareFacts(workspace.document.project())));
               }),
+        scene(
+            "review-new-defaults", sampleProject,
+            [](ui::Workspace &workspace, ui::ReviewPage &) { workspace.comparison.show(ofEarlierRelease(workspace)); }),
         scene("review-add-replica", sampleProject,
               [](ui::Workspace &workspace, ui::ReviewPage &page) {
                   workspace.comparison.show(withNewReplica(workspace));

@@ -5,7 +5,9 @@
 #include "core/workflow/runner.h"
 #include "tests/unit/plan/member_list.h"
 #include "tests/unit/plan/plan_text.h"
+#include "tests/unit/plan/recorded_cluster.h"
 #include "tests/unit/plan/scenarios.h"
+#include "tests/unit/record/former_record.h"
 
 #include <gmock/gmock.h>
 
@@ -161,6 +163,16 @@ TEST_F(HostRemoval, an_unreachable_host_must_be_unlisted_and_declared_lost)
     for (const Step &step : plan(lost).steps)
         EXPECT_NE(step.host, "pg3");
     EXPECT_THAT(effects(lost), HasSubstr("Keep it powered off"));
+}
+
+TEST_F(HostRemoval, NewDefaultsDoNotBlockTheRemovalOfALostHost)
+{
+    putRecord(cluster_.facts["pg1"], "prod", formerRecord(formerProjectText()));
+    cluster_.facts.remove("pg3");
+    listMembers(cluster_.facts, {"pg1", "pg2"});
+    const RemovalOrder lost{"pg3", "lb1", false, true};
+    EXPECT_EQ(refusal(lost), "");
+    EXPECT_TRUE(std::ranges::any_of(plan(lost).losses(), &Loss::isFormerDefault));
 }
 
 TEST_F(HostRemoval, nothing_is_stopped_if_the_deployment_is_blocked)

@@ -44,8 +44,9 @@ TEST_F(LinkSites, TheStandbyGetsTheDataSettingsAndPasswordsButNoKeys)
     EXPECT_EQ(west.project.postgres.version, 17);
     EXPECT_TRUE(west.secrets.value(secret_name::superuser) == east.secrets.value(secret_name::superuser));
     EXPECT_FALSE(west.secrets.value(secret_name::restApi) == east.secrets.value(secret_name::restApi));
-    EXPECT_THAT(west.secrets.keys().filter("peer/"),
-                testing::ElementsAre("peer/backup/s3-key", "peer/backup/s3-key-secret", "peer/ca"));
+    EXPECT_THAT(
+        west.secrets.keys().filter("peer/"),
+        testing::ElementsAre("peer/backup/cipher-pass", "peer/backup/s3-key", "peer/backup/s3-key-secret", "peer/ca"));
     EXPECT_TRUE(agree());
 }
 

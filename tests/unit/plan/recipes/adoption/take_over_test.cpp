@@ -316,6 +316,7 @@ TEST_F(ExistingSetup, an_interrupted_second_adoption_does_not_use_a_backup_of_th
     renamed("pg2", "primary");
     project.backup.type = RepositoryType::Posix;
     project.backup.path = "/backup";
+    project.backup.encrypt = false;
     put("/etc/pgbackrest.conf", "# Written by Howdah.\n[global]\nrepo1-path=/backup\n[prod]\n");
     const auto planWithBackupFrom = [&](int start) {
         const QJsonObject backup{{"type", "full"}, {"timestamp", QJsonObject{{"start", start}, {"stop", start + 9}}}};

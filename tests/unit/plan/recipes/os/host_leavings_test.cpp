@@ -68,7 +68,9 @@ QString addedBeside(const QByteArray &text, const QString &path = "/etc/yum.repo
 {
     HostFacts facts = bareHost(plainProject().hosts.front(), Release::Rocky9);
     facts.files.insert(path, textFile(text));
-    const std::vector<ManagedFile> files = yumSource(plainProject(), *platformFor(plainProject(), facts.os), facts);
+    Project project = plainProject();
+    project.postgres.version = 17;
+    const std::vector<ManagedFile> files = yumSource(project, *platformFor(project, facts.os), facts);
     if (files.empty())
         return "none";
     static const QRegularExpression id("\\n\\[howdah-([^]]+)\\]");

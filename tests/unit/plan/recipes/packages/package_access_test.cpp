@@ -69,7 +69,7 @@ TEST(PackageAccess, AnAdditionalRepositoryHasItsOwnKeyAndNamesItsPackages)
     EXPECT_THAT(files, HasSubstr("Signed-By: " + key + "\nURIs: https://packages.example.com/ts\n"));
     EXPECT_THAT(files, HasSubstr(key + " 644\n-----BEGIN PGP"));
     EXPECT_THAT(files, HasSubstr("-pgdg\n"));
-    EXPECT_EQ(platform.packageOfExtension("timescaledb"), "timescaledb-2-postgresql-17");
+    EXPECT_EQ(platform.packageOfExtension("timescaledb"), "timescaledb-2-postgresql-18");
 
     project.packages.additional.front().definition = "[ts]\nbaseurl=https://packages.example.com/ts\n";
     EXPECT_THAT(filesFor(project, Release::Rocky9), HasSubstr("[ts]\ngpgkey=file:///"));

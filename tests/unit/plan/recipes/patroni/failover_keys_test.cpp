@@ -71,6 +71,7 @@ TEST(FailoverKeys, AreRefusedIfOneMemberHasAnOlderPatroni)
 {
     Simulation simulation = withPatroni4();
     usePatroni(simulation, "pg3", "2.1.3-1", "2.1.3");
+    applyPreset(FailoverPreset::None, simulation.project.patroni);
     EXPECT_EQ(blockers(simulation), "");
     applyPreset(FailoverPreset::Normal, simulation.project.patroni);
     EXPECT_THAT(blockers(simulation), HasSubstr("Patroni 2.1.3 on pg3 does not support patroni.failsafe_mode"));

@@ -170,11 +170,11 @@ TEST_P(ChangedCluster, EndsWithTheParametersOfANewCluster)
 
 TEST_P(ChangedCluster, KeepsWhatWasSetByHand)
 {
-    setByHand("wal_compression", "lz4"); // as tuning: scaled would
+    setByHand("jit", "off");
     setByHand("wal_sender_timeout", "20s");
     cluster_.project.postgres.logicalSlots.push_back({"cdc", "app"});
     deploy();
-    EXPECT_EQ(parameters().value("wal_compression"), "lz4");
+    EXPECT_EQ(parameters().value("jit"), "off");
     EXPECT_EQ(parameters().value("wal_sender_timeout"), "20s");
 }
 
@@ -184,13 +184,13 @@ TEST_P(ChangedCluster, KeepsALibraryWhileADatabaseHasItsExtension)
     deploy();
     cluster_.project.postgres.extensions.removeAll("pgaudit");
     HostFacts &leader = cluster_.facts["pg1"];
-    leader.settings = ServerSettings{{{"shared_preload_libraries", {"pgaudit", {}, {}, {}}}}, {}};
+    leader.settings = ServerSettings{{{"shared_preload_libraries", {"pg_stat_statements,pgaudit", {}, {}, {}}}}, {}};
     leader.member = MemberFacts{{{"library", "$libdir/pgaudit", {}, "database app", "yes"}}, true};
     cluster_.run();
-    EXPECT_EQ(parameters().value("shared_preload_libraries"), "pgaudit");
+    EXPECT_EQ(parameters().value("shared_preload_libraries"), "pg_stat_statements,pgaudit");
     cluster_.facts["pg1"].member = MemberFacts{{}, true};
     cluster_.run();
-    EXPECT_FALSE(parameters().contains("shared_preload_libraries"));
+    EXPECT_EQ(parameters().value("shared_preload_libraries"), "pg_stat_statements");
 }
 
 TEST_P(ChangedCluster, DropsASlotOnEveryMemberBeforeItLowersTheWalLevel)

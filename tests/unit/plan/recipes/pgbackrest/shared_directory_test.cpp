@@ -124,6 +124,15 @@ TEST(SharedDirectory, AMissingMountGetsNoStanzaAndDoesNotDelayTheLeader)
     EXPECT_FALSE(waitsFor(plan, "pg1/patroni", verification));
 }
 
+TEST(SharedDirectory, AStartFromItsBackupsOnlyGetsAWarning)
+{
+    Simulation cluster(posixProject());
+    cluster.project.backup.startFromBackup = true;
+    EXPECT_TRUE(isRequired(cluster.plan()));
+    cluster.facts["pg1"].files["/mnt/backup"] = directoryOf("postgres", "postgres", 0750, false);
+    EXPECT_FALSE(isRequired(cluster.plan()));
+}
+
 TEST(SharedDirectory, ASingleMemberCreatesItsOwn)
 {
     Project project = posixProject();

@@ -1,6 +1,7 @@
 // Dialogs by which a running cluster is steered: what they offer, and what they want before they do it.
 
 #include "core/facts/member/requirements.h"
+#include "core/project/availability/failover_preset.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
 #include "tests/unit/ui/monitor/scenes.h"
 #include "ui/monitor/activity/activity_tab.h"
@@ -358,8 +359,10 @@ TEST_F(Monitor, ActivityShowsBlockersFirstAndEndsOnlyWhatIsSelected)
 
 TEST_F(Monitor, DriftCallsNoHostUnreadBeforeItHasTried)
 {
-    workspace_->document.edit("As it runs", {},
-                              [](Project &project) { project.patroni.synchronousMode = SynchronousMode::On; });
+    workspace_->document.edit("As it runs", {}, [](Project &project) {
+        applyPreset(FailoverPreset::None, project.patroni);
+        project.patroni.synchronousMode = SynchronousMode::On;
+    });
     show();
     const ui::DriftDialog dialog(*workspace_, false);
     const auto says = [&](const char *text) {

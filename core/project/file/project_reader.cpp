@@ -1,8 +1,9 @@
-#include "core/project/file/reader_v1.h"
+#include "core/project/file/project_reader.h"
 
 #include "core/base/overloaded.h"
 #include "core/project/file/field.h"
 #include "core/project/file/map_reader.h"
+#include "core/project/file/project_file.h"
 
 namespace howdah {
 
@@ -49,7 +50,6 @@ void readFields(MapReader &map, const Fields &fields)
                        [&](const Field::Items &items) {
                            map.maps(key, [&](MapReader &one) { readFields(one, items.append()); });
                        },
-                       [&](const Field::Former &former) { former.read(map); },
                    },
                    field.value);
     }
@@ -83,10 +83,10 @@ void findHiddenMembers(ProjectReading &reading)
 
 } // namespace
 
-ProjectReading readProjectV1(const YamlValue &document, const QString &fileName)
+ProjectReading readProjectDocument(const YamlValue &document, const QString &fileName)
 {
     Project project;
-    int format = 1;
+    int format = projectFormat;
     const Fields fields = projectFields(project, format);
     ReadFaults faults(fileName, pathsOf(fields, {}));
     MapReader file(document, {}, faults);

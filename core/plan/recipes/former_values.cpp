@@ -1,0 +1,216 @@
+#include "core/plan/recipes/former_values.h"
+
+#include "core/base/task_table.h"
+#include "core/facts/postgres/unmet_settings.h"
+#include "core/plan/plan_text.h"
+#include "core/plan/recipes/patroni/managed_settings.h"
+#include "core/project/availability/failover_preset.h"
+#include "core/project/availability/member_check_names.h"
+#include "core/project/availability/patroni_keys.h"
+#include "core/project/layout/restore_test_names.h"
+#include "core/record/cluster_record.h"
+
+#include <algorithm>
+
+namespace howdah {
+
+namespace {
+
+using FormerValues = std::vector<FormerValue>;
+
+/// `deployed` is what the last deployment has set, and `live` what the cluster has now.
+void addTiming(const PatroniSettings &wanted, const PatroniSettings &deployed, const PatroniSettings &live,
+               FormerValues &values)
+{
+    const PatroniSettings standard;
+    PatroniSettings former;
+    applyPreset(FailoverPreset::None, former);
+    const auto add = [&](const char *key, auto field, const QString &text, const QString &effect) {
+        const bool isSetByHand = live.*field != former.*field;
+        if (wanted.*field == standard.*field && deployed.*field == former.*field && live.*field != wanted.*field
+            && (isSetByHand || !effect.isEmpty()))
+            values.push_back({QLatin1String(key), text, isSetByHand ? QString() : effect,
+                              [field, value = live.*field](Project &project) { project.patroni.*field = value; }});
+    };
+    // A longer loop_wait may be valid only with the cluster's other times.
+    if (live.loopWait != former.loopWait && live.loopWait + 2 * wanted.retryTimeout > wanted.ttl) {
+        add("patroni.ttl", &PatroniSettings::ttl, QString::number(live.ttl), {});
+        add("patroni.retry_timeout", &PatroniSettings::retryTimeout, QString::number(live.retryTimeout), {});
+    }
+    add("patroni.loop_wait", &PatroniSettings::loopWait, QString::number(live.loopWait), {});
+    add("patroni.failsafe_mode", &PatroniSettings::failsafeMode, QStringLiteral("false"), {});
+    add("patroni.primary_start_timeout", &PatroniSettings::primaryStartTimeout,
+        live.primaryStartTimeout ? QString::number(*live.primaryStartTimeout) : QStringLiteral("unmanaged"),
+        PlanText::tr("A leader that crashes gets %1 s to recover instead of 300 s. Then a replica is promoted, which "
+                     "can lose commits if replication is asynchronous.")
+            .arg(standard.primaryStartTimeout.value_or(0)));
+}
+
+/// Those that the last deployment did not have.
+void addServices(const Project &project, const Project &deployed, FormerValues &values)
+{
+    if (project.patroni.selfFencing && !deployed.patroni.selfFencing)
+        values.push_back({QStringLiteral("patroni.self_fencing"), QStringLiteral("false"),
+                          PlanText::tr("A leader whose server or disk hangs for 40 s, as during a long snapshot, is "
+                                       "stopped. Then a replica is promoted, which can lose commits if replication is "
+                                       "asynchronous."),
+                          [](Project &into) { into.patroni.selfFencing = false; }});
+    if (project.backup.type != RepositoryType::None && project.backup.test.schedule == RestoreTestSettings().schedule
+        && deployed.backup.test.schedule.isEmpty())
+        values.push_back({QStringLiteral("backup.test.schedule"), QStringLiteral("\"\""),
+                          PlanText::tr("Every Sunday, a member downloads and restores a backup to test it. That takes "
+                                       "disk space and I/O."),
+                          [](Project &into) { into.backup.test.schedule.clear(); }});
+    constexpr int formerMinutes = 7200;
+    if (project.backup.type != RepositoryType::None && !deployed.backup.test.schedule.isEmpty()
+        && project.backup.test.timeLimitMinutes == RestoreTestSettings().timeLimitMinutes
+        && deployed.backup.test.timeLimitMinutes == formerMinutes)
+        values.push_back({QStringLiteral("backup.test.time_limit_minutes"), QString::number(formerMinutes),
+                          PlanText::tr("A restore test ends after one day instead of five."),
+                          [](Project &into) { into.backup.test.timeLimitMinutes = formerMinutes; }});
+}
+
+/// For a cluster without a record. A server that is about to be adopted has no configuration of Howdah's yet, and no earlier release
+/// computed log_parameter_max_length.
+bool isOfEarlierRelease(const PlanContext &context, const QJsonObject &config)
+{
+    return !parametersIn(config).contains(QStringLiteral("log_parameter_max_length"))
+           && std::ranges::any_of(context.facts, [&](const HostFacts &host) {
+                  return host.file(context.paths.patroniConfig()).kind != FileKind::Absent;
+              });
+}
+
+/// For a cluster without a record, as far as addTiming() and addServices() need it.
+Project deployedWithoutRecord(Project project, const ClusterFacts &facts)
+{
+    applyPreset(FailoverPreset::None, project.patroni);
+    project.patroni.selfFencing = std::ranges::any_of(facts, [&](const HostFacts &host) {
+        const FileFact &settings = host.file(MemberCheckNames{project.cluster}.settingsFile());
+        return settings.content && settings.content->reveal().contains(R"("self_fencing": true)");
+    });
+    const QString timer = ClusterPaths::unitFile(RestoreTestNames(project).timer());
+    if (std::ranges::all_of(facts, [&](const HostFacts &host) { return host.file(timer).kind == FileKind::Absent; }))
+        project.backup.test.schedule.clear();
+    return project;
+}
+
+/// The value of ALTER SYSTEM on any member, which a deployment resets for the parameters that it sets.
+QString overridingValue(const QString &name, const QString &wanted, const ClusterFacts &facts)
+{
+    for (const HostFacts &host : facts) {
+        for (const UnmetSetting &setting : unmetSettings({{name, wanted}}, host)) {
+            if (setting.why == UnmetSetting::Why::Overridden)
+                return setting.next.isEmpty() ? setting.inForce : setting.next;
+        }
+    }
+    return {};
+}
+
+void addParameters(const PlanContext &context, const QJsonObject &config, const ClusterRecord &record,
+                   FormerValues &values)
+{
+    struct Computed {
+        QString name;
+        QString former{}; ///< PostgreSQL's default, if the computed value has an effect
+        QString effect{};
+    };
+    const QString fewerWorkers = PlanText::tr("A statement uses at most 8 parallel workers.");
+    const std::vector<Computed> newlyComputed{
+        {"autovacuum_vacuum_cost_limit", "-1", PlanText::tr("Autovacuum works faster, with more I/O.")},
+        {"autovacuum_work_mem", "-1",
+         PlanText::tr("Autovacuum workers get less memory, so large tables can take longer.")},
+        {"wal_compression", "off", PlanText::tr("Full-page writes are compressed, which takes CPU time.")},
+        {"io_workers"},
+        {"io_max_workers"},
+        {"log_parameter_max_length"},
+        {"pg_stat_statements.track_utility"}};
+    const QMap<QString, QString> present = parametersIn(config);
+    QMap<QString, QString> wanted = deployedParameters(context.project, context.facts);
+    const bool hasManyCores = wanted.value(QStringLiteral("max_parallel_workers")).toInt() > 16;
+    for (const QString &name : context.project.postgres.parameters.keys() + record.project.postgres.parameters.keys())
+        wanted.remove(name);
+    const auto add = [&](const QString &name, const QString &value, const QString &effect) {
+        values.push_back({QStringLiteral("postgres.parameters.") + name, value, effect,
+                          [name, value](Project &project) { project.postgres.parameters.insert(name, value); }});
+    };
+    for (const auto &[name, former, effect] : newlyComputed) {
+        if (!wanted.contains(name)
+            || record.managed.value_or(QStringList()).contains(name + u'=' + present.value(name)))
+            continue;
+        if (const QString own = overridingValue(name, wanted.value(name), context.facts); !own.isEmpty())
+            add(name, own, {});
+        else if (present.contains(name) && present.value(name) != wanted.value(name))
+            add(name, present.value(name), {});
+        else if (!present.contains(name) && !effect.isEmpty())
+            add(name, former, effect);
+    }
+    for (const QString name : {"max_parallel_workers_per_gather", "max_parallel_maintenance_workers"}) {
+        if (wanted.value(name) == u"8" && present.value(name).toInt() > 8)
+            add(name, present.value(name), fewerWorkers);
+    }
+    // It is shared out over those workers.
+    const auto workMem = QStringLiteral("work_mem");
+    const auto megabytes = [](QString size) { return size.remove(QStringLiteral("MB")).toInt(); };
+    if (hasManyCores && megabytes(present.value(workMem)) > 0
+        && megabytes(present.value(workMem)) < megabytes(wanted.value(workMem)))
+        add(workMem, present.value(workMem), PlanText::tr("Each sort or hash of a statement can use more memory."));
+}
+
+} // namespace
+
+std::vector<FormerValue> formerValues(const Project &project, const ClusterFacts &facts)
+{
+    const std::optional<ClusterRecord> record = recordIn(facts, project.cluster).record;
+    Project reached = project;
+    std::erase_if(reached.hosts, [&](const Host &host) { return !facts.contains(host.name); });
+    const PlanInputs none;
+    const PlanContext context{reached, facts, none, {}, ClusterPaths(project.cluster), true, nullptr};
+    const std::optional<QJsonObject> config = presentConfig(context);
+    if (record ? !record->wasOfFormat1 : !config || !isOfEarlierRelease(context, *config))
+        return {};
+    const Project deployed = record ? record->project : deployedWithoutRecord(project, facts);
+    const bool isFirst = !record || record->hasFormerDefaults;
+    FormerValues values;
+    // Later deployments too: a colleague's file of format 1 lacks the values that the first one has kept.
+    addServices(project, deployed, values);
+    addTiming(project.patroni, deployed.patroni,
+              config && isFirst ? liveSettings(deployed.patroni, *config) : deployed.patroni, values);
+    if (config && isFirst)
+        addParameters(context, *config, record.value_or(ClusterRecord()), values);
+    return values;
+}
+
+void guardFormerValues(const PlanContext &context, Plan &plan)
+{
+    if (!context.initialized || plan.steps.empty())
+        return;
+    std::vector<Loss> &losses = plan.steps.front().changes.front().losses;
+    // A repair must not wait for a Patroni that answers.
+    if (context.record && context.record->hasFormerDefaults && !presentConfig(context))
+        losses.push_back(
+            {.what = PlanText::tr("any value that was set by hand and has a new default"),
+             .facts = {PlanText::tr("No Patroni responds, so these values cannot be read. The changelog lists the "
+                                    "settings; write your values into the project.")},
+             .hasCommits = false,
+             .isFormerDefault = true});
+    QStringList setByHand;
+    for (const FormerValue &former : formerValues(context.project, context.facts)) {
+        if (former.isSetByHand())
+            setByHand << former.setting();
+        else
+            losses.push_back(
+                {.what = PlanText::tr("the former default of %1").arg(former.key),
+                 .facts = {former.effect, PlanText::tr("To keep the former value, set %1").arg(former.setting())},
+                 .hasCommits = false,
+                 .isFormerDefault = true});
+    }
+    if (!setByHand.isEmpty())
+        plan.blocked.push_back(refusal(
+            "set-by-hand",
+            PlanText::tr("new defaults would replace values that were set by hand in cluster %1")
+                .arg(context.project.cluster),
+            advise(PlanText::tr("Copy these values into the project with %1."), {taskCommand(TaskId::Pull, "PROJECT")}),
+            setByHand.join(u'\n')));
+}
+
+} // namespace howdah
