@@ -194,7 +194,8 @@ class Qualification:
         try:
             self.cluster.ctl("deploy", "--yes")
         except Failure as failure:
-            if failure.code == "foreign-repository":  # only pgBackRest can tell, so its package is installed by now
+            # Only pgBackRest can tell, so its package is installed by now. Another cluster has another passphrase.
+            if failure.code in ("foreign-repository", "repository-passphrase"):
                 raise Failure("refused", "the repository path is in use; set another backup.path") from None
             raise
         self.cluster.sql(self.cluster.leader(), f"CREATE TABLE {TABLE} (n bigint PRIMARY KEY)")

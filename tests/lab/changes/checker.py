@@ -24,11 +24,8 @@ REFUSED = (2, 4)
 # What a cluster with a history may have in addition to a new one. The manual's page changes.md lists the same.
 LEFTOVERS = r"cluster (role|database|tablespace|dynamic \.failsafe_mode)\b|\S+ file (/usr/local/|.*/access\.json)"
 KEPT = r".* (output_plugin_libraries|\S*\.(output_plugin_libraries|synchronous_node_count))$"
-# A revert drops no extension and no tablespace, so the settings that they need stay.
-NOT_REVERTED = {
-    r'/extensions": \["pg_stat_statements': r".*[ .](shared_preload_libraries|pg_stat_statements\.\w+)$",
-    r"postgres/temp_parent": r".*[ .]temp_tablespaces$",
-}
+# A revert drops no tablespace, so the setting that needs it stays.
+NOT_REVERTED = {r"postgres/temp_parent": r".*[ .]temp_tablespaces$"}
 OF_INITDB = r"\S+ (setting|configured) (lc_\w+|DateStyle|datestyle)$"
 # Keys and certificates are random, and a package manager writes some files.
 INCOMPARABLE = r"\S+ file (.*\.(pem|key|crl)|/etc/(ld\.so\.cache|machine-id|fstab|g?shadow-?|passwd-?|group-?))$"

@@ -74,7 +74,7 @@ CASES = [
     State("max_connections lowered with patronictl", state.edited_config("-p max_connections=50", "-p max_connections=60"), (status(HEALTHY, "has a pending restart|after a restart"), plan("max_connections"))),
     State("settings with values that PostgreSQL cannot read", state.parameters(shared_buffers="25%", work_mem="64mb", random_page_cost="1,1"), (Told("check", USAGE, ("shared_buffers", "64MB", "random_page_cost")),)),
     State("a misspelt and a removed setting", state.parameters(shared_bufers="8GB", checkpoint_segments="64"), (Told("check", HEALTHY, ("no parameter shared_bufers|shared_bufers is not a PostgreSQL parameter", "no parameter checkpoint_segments|checkpoint_segments is not a PostgreSQL parameter")),)),
-    State("pg_stat_statements in a database alone", state.project(lambda p: p["postgres"]["databases"][0].update(extensions=["pg_stat_statements"])), (plan("Load pg_stat_statements", "interrupts: PostgreSQL"),)),
+    State("another library to preload", state.parameters(shared_preload_libraries="auto_explain"), (plan("Load auto_explain", "interrupts: PostgreSQL"),)),
     # --- passwords ----------------------------------------------------------------------------------------------------------------
     State("the superuser's password is another in the secrets", state.secret("postgres/superuser", "anotherpassword"), (plan("password.{{1,60}}postgres"),)),
     State("the replication password is another in the secrets", state.secret("postgres/replication", "anotherpassword"), (plan("password.{{1,60}}replicator"),)),

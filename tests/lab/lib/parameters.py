@@ -79,7 +79,8 @@ def generated(rng, version, count):
 def refused_by_check(howdahctl, version, settings):
     """Names that a deployment would be refused for, and those on which Howdah has an opinion of its own."""
     hosts = [{"name": f"pg{i}", "address": f"10.1.0.{i}", "roles": ["postgres", "etcd"]} for i in (1, 2, 3)]
-    project = {"howdah": 1, "id": "7b0b6f2e-5d0f-4a57-9a9e-2f6c1b7a4e10", "cluster": "shop", "hosts": hosts}
+    project = {"howdah": 2, "id": "7b0b6f2e-5d0f-4a57-9a9e-2f6c1b7a4e10", "cluster": "shop", "hosts": hosts}
+    project.update(backup={"type": "none"}, monitoring={"alerting": "none"})
     project["postgres"] = {"version": version, "parameters": settings}
     with tempfile.TemporaryDirectory() as folder:
         file = pathlib.Path(folder) / "shop.howdah"

@@ -40,11 +40,11 @@ lab_up() { "$lab" up --hosts "${1//13-stack/${HOWDAH_STACK:-13-stack}}" "${@:2}"
     die "the lab does not come up"
 }; }
 
-# project CLUSTER OPTIONS...: sets $project and $secrets
+# project CLUSTER OPTIONS...: sets $project and $secrets. For an earlier release, set project_format=1.
 project() {
     local cluster=$1
     shift
-    "$root/tests/lab/project" "$work" --cluster "$cluster" "$@" >/dev/null
+    "$root/tests/lab/project" "$work" --cluster "$cluster" --format "${project_format:-2}" "$@" >/dev/null
     "$lab" known-hosts >"$work/known_hosts"
     project=$work/$cluster.howdah
     secrets=$work/$cluster.secrets
@@ -52,6 +52,15 @@ project() {
 
 # edit PYTHON: changes the project (the name p) as JSON
 edit() { python3 -c 'import json,sys; f=sys.argv[1]; p=json.load(open(f)); exec(sys.argv[2]); json.dump(p, open(f, "w"))' "$project" "$1"; }
+
+# set_section KEY JSON: replaces a top-level section of a project that Howdah has written as YAML
+set_section() {
+    sed -i "/^$1:/,/^[a-z]/{/^$1:/d;/^ /d}" "$project"
+    printf '%s: %s\n' "$1" "$2" >>"$project"
+}
+# A project from `import` or `adopt` needs these answers before its first deployment.
+without_backups() { set_section backup '{"type": "none"}'; }
+without_alerting() { set_section monitoring '{"alerting": "none"}'; }
 
 # goes_on_with CLUSTER OPTIONS…: the cluster that `deploy` (demo) or `debian-12` (twelve) made. With HOWDAH_LAB_AFRESH, as in
 # tests/run.sh, one like it is created on fresh hosts.

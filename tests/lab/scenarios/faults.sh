@@ -28,9 +28,8 @@ prepare_outage_cluster() {
             [[ $kind != named ]] || umount "$HOWDAH_LAB_SHARED" # the hosts keep it
         fi
         cluster=plain
-        project "$cluster" --extensions '' --failover-preset normal --filesystem "$([[ $kind == ext4 ]] && echo ext4 || echo xfs)"
-        edit "p['patroni']['self_fencing'] = True
-p['postgres']['parameters']['wal_level'] = 'logical'
+        project "$cluster" --extensions '' --filesystem "$([[ $kind == ext4 ]] && echo ext4 || echo xfs)"
+        edit "p['postgres']['parameters']['wal_level'] = 'logical'
 p['postgres']['slots'] = [{'name': 'feed', 'database': 'app', 'plugin': 'test_decoding'}]"
         [[ $kind != named ]] || edit "p['backup'] = {'type': 'posix', 'path': '/shared/backups'}
 for host in p['hosts'][:3]: host.update(cluster_address=host['name'], roles=['postgres'])

@@ -32,15 +32,18 @@ prepare_full_cluster() {
     local extensions=postgis monitoring="{'prometheus': True, 'webhook': True}"
     [[ $system != el* ]] || extensions='' monitoring='{}'
     [[ $system != 13-next ]] || extensions='' # Debian has no PostGIS for PostgreSQL 19
-    project "$cluster" --lb lb1,lb2 --extensions "$extensions" --pooler --virtual-ip "$virtual_ip" --failover-preset normal
+    project "$cluster" --lb lb1,lb2 --extensions "$extensions" --pooler --virtual-ip "$virtual_ip"
     use_packages
     edit "p['postgres'].update(wal_parent='/data2', temp_parent='/data2', tablespaces=[{'name': 'fast', 'parent': '/data2'}])
-p['patroni'].update(synchronous_mode='strict', self_fencing=True)
+p['patroni'] = {'synchronous_mode': 'strict'}
 p['haproxy']['read_fallback'] = True
-p['backup'].update(encrypt=True, from_replica=True, test={'schedule': 'Sun *-*-* 05:00:00'}, second=dict(p['backup'], path='/full-second'))
-p['monitoring'] = $monitoring
+p['backup'].update(from_replica=True, second=dict(p['backup'], path='/full-second'))
+p.setdefault('monitoring', {}).update($monitoring)
 s = json.load(open('$secrets')) | {'monitoring/webhook-url': 'https://127.0.0.1:9/'}
 json.dump(s | {name.replace('backup/', 'backup2/'): value for name, value in s.items()}, open('$secrets', 'w'))"
+    # These are not the defaults of earlier releases.
+    [[ ${project_format:-2} != 1 ]] || edit "p['patroni'].update(failover_preset='normal', self_fencing=True)
+p['backup'].update(encrypt=True, test={'schedule': 'Sun *-*-* 05:00:00'})"
 }
 
 a_replica() { printf '%s\n' "${members[@]}" | grep -vx "$primary" | sed -n 1p; }

@@ -15,7 +15,7 @@ import time
 sys.path.insert(0, str(pathlib.Path(__file__).parent))
 import blocking  # noqa: E402
 from board import Board  # noqa: E402
-from person import BUTTON, FIELD, ITEM, Lost, Person, fail, plain, say  # noqa: E402
+from person import BUTTON, CHOICE, FIELD, ITEM, Lost, Person, fail, plain, say  # noqa: E402
 from program import Program  # noqa: E402
 from stores import PASSPHRASE  # noqa: E402
 from witness import Witness  # noqa: E402
@@ -82,7 +82,7 @@ class Journey:
     def test_bucket(self):
         p = self.person
         p.press("Next: Backups")
-        p.choose("None: no backups", "Other S3-compatible storage")
+        p.choose("Repository", "Other S3-compatible storage")
         p.write("Bucket", self.s3["bucket"])
         p.write("Endpoint", self.s3["endpoint"])
         p.write("Region", self.s3["region"])
@@ -118,7 +118,13 @@ class Journey:
 
     def review(self):
         p = self.person
-        p.press("Skip to Review")
+        p.press("Next: Network")
+        p.press("Next: Alerting")
+        p.click(p.find(CHOICE, "Alerting"))
+        p.key("Home")  # the first entry opens under the pointer, where Qt ignores an immediate click
+        p.key("Return")
+        p.find(CHOICE, "None: only while Howdah is open")
+        p.press("Next: Review")
         p.await_text("Create cluster journey", 60)
         p.await_text("Disks to format: pg1", 5)
         p.find(ITEM, "Review, OK", exact=False)

@@ -19,8 +19,8 @@ class Troubles:
             self.board.words(name)[2] == "OK" for name in names) and self.person.sees("Healthy"), seconds)
 
     def quorum_lost(self):
-        """etcd is stopped on two of three hosts."""
-        names = self.witness.members
+        """etcd is stopped on two of three hosts. In failsafe mode, the leader keeps its role until a replica's Patroni stops too."""
+        names, replica, unit = self.witness.members, self.witness.replica(), f"patroni_{self.witness.cluster}"
         stopped = names[1:]
         for host in stopped:
             self.witness.as_root(host, "systemctl stop etcd")
@@ -28,6 +28,7 @@ class Troubles:
             self.board.await_that("the strip says that the quorum is lost", lambda: "Patroni cannot elect a leader" in self.board.strip(), 20)
             strip = self.board.strip()
             self.tell(f"etcd stopped on {' and '.join(stopped)}: \"{strip}\"")
+            self.witness.as_root(replica, f"systemctl stop {unit}")
             self.board.await_leader("", names, 60)
             self.person.await_text("Clients cannot write", 5)
             primaries = [name for name in names if "f" in self.witness.as_root(
@@ -38,7 +39,8 @@ class Troubles:
         finally:
             for host in stopped:
                 self.witness.as_root(host, "systemctl start --no-block etcd")
-        self.well_again()
+            self.witness.as_root(replica, f"systemctl start --no-block {unit}")
+        self.well_again(120)
         self.board.await_that("the strip is well", lambda: "tolerates 1 failure" in self.board.strip(), 20)
         self.tell(f"etcd runs again: \"{self.board.strip()}\"")
 
