@@ -18,7 +18,8 @@ classify() {
         function mark(kind) { print $1, kind }
         $1 !~ /^[0-9]+\.[0-9]+$/ { next }
         $3 ~ /^systemd\[1\]/ {
-            if ($4 == "Stopping" && /patroni/) mark("patroni-stopped")
+            # Depending on StatusUnitFormat, the line has only the description of the unit.
+            if ($4 == "Stopping" && /[Pp]atroni/) mark("patroni-stopped")
             if (/patroni.*Main process exited, code=(killed|dumped)/) mark("patroni-killed")
             next
         }

@@ -18,7 +18,8 @@ constexpr FailurePattern ofSwitchovers[] = {
      u"^howdah-error candidate-absent (.+)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is not streaming from the leader, so commits could be lost"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",
-                       "The leader has not changed. Check the replica with %3, or choose another candidate."),
+                       "The leader has not changed. Check the replica with %3, or choose another candidate. If it is a "
+                       "cascading replica, remove its tag replicatefrom, and reload its Patroni."),
      {TaskId::Status}},
 };
 

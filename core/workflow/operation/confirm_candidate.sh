@@ -4,6 +4,8 @@
 #
 # A leader that cannot be queried is not held back: it may be the reason for the switchover. Neither is a standby leader, whose WAL the
 # other site still has.
+#
+# A cascading replica is refused: the leader's shutdown waits only for its own standbys, and Patroni promotes a named candidate at once.
 . core/cluster/server_session.sh
 read -r patience candidates
 psql_wrapper='timeout -k 1 7'

@@ -240,8 +240,9 @@ def test_half_rewound_data_is_not_taken_for_a_recovered_base_backup(host):
     assert host.is_left_alone()
 
 
-def test_diverged_data_needs_a_leader(host):
-    host.write("journal", ALONE + DIVERGED)
+@pytest.mark.parametrize("severity", ["PANIC", "FATAL"])  # FATAL from PostgreSQL 19 on
+def test_diverged_data_needs_a_leader(host, severity):
+    host.write("journal", ALONE + DIVERGED.replace("PANIC", severity))
     assert (host.wait("health", replaces="recovered"), host.now) == ("howdah-error rewind-no-leader", 180)
     assert host.is_left_alone()
 

@@ -3,7 +3,7 @@
 import re
 from typing import NamedTuple
 
-NO_CHECKPOINT = r"PANIC: .*could not locate a valid checkpoint record"
+NO_CHECKPOINT = r"(?:PANIC|FATAL): .*could not locate a valid checkpoint record"  # FATAL from PostgreSQL 19 on
 DIVERGED = NO_CHECKPOINT + r"|FATAL: .*is not a child of this server.s history"
 NO_BOOTSTRAP = r"waiting for .*leader to bootstrap"
 

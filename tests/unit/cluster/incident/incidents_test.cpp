@@ -179,15 +179,17 @@ case $* in
 103.0 pg1 member-check[5]: howdah: fenced this member: the server check has failed for 41 s
 104.0 lb1 haproxy[4]: backend primary has no server available!
 105.0 pg1 patroni[7]: 1970-01-01 00:01:45,000 INFO: demoted self because DCS is not accessible and I was a leader
+106.0 pg1 systemd[1]: Stopping patroni_demo.service - Patroni, PostgreSQL cluster demo...
+107.0 pg1 systemd[1]: Stopping Patroni, PostgreSQL cluster demo...
+108.0 pg1 systemd[1]: Stopping HAProxy Load Balancer...
 END
 esac
 )");
     const Command command = journalMarksCommand(newProject(), {}, at(50), at(1000), std::chrono::seconds(60));
     using enum JournalMark::Kind;
-    const JournalMarks expected{{101'000, "h", LastCommit, 70'500},
-                                {103'000, "h", FencedServer, 62'000},
-                                {104'000, "h", RouteDown},
-                                {105'000, "h", EtcdLost},
+    const JournalMarks expected{{101'000, "h", LastCommit, 70'500}, {103'000, "h", FencedServer, 62'000},
+                                {104'000, "h", RouteDown},          {105'000, "h", EtcdLost},
+                                {106'000, "h", PatroniStopped},     {107'000, "h", PatroniStopped},
                                 {900'500, "h", PowerLost, 800'500}};
     const QByteArray output = runHere(command, {}, folder.path()).out;
     EXPECT_TRUE(parseJournalMarks("h", output) == expected) << output.toStdString();
