@@ -90,6 +90,12 @@ void addAdoptionNotes(const FoundHost &primary, const std::vector<FoundHost> &ho
         strangers.removeIf([&](const QString &address) { return host.facts.addresses.contains(address); });
         if (host.server.standby)
             addStandbyNotes(server, host, adoption);
+        noteOf(host.server.patroni.roleKeys,
+               AdoptText::tr(
+                   "Patroni on %1 has keys that apply to one role, which are not carried over: %2. Every member "
+                   "gets the primary’s current parameters and access rules; add what a replica needs to the project.")
+                   .arg(host.address),
+               adoption);
         noteOf(host.server.cronFiles,
                AdoptText::tr("Cron jobs on %1 may refer to the old data directory or service, or assume that this host "
                              "is the primary: %2.")

@@ -92,6 +92,8 @@ void takePatroniLine(const QString &word, const QString &rest, FoundPatroni &pat
         patroni.member = rest;
     else if (word == u"patroni-members")
         patroni.members = QJsonDocument::fromJson(rest.toUtf8()).array();
+    else if (word == u"patroni-role-key")
+        patroni.roleKeys << rest;
     else if (word == u"patroni-config")
         patroni.config = QJsonDocument::fromJson(rest.toUtf8()).object();
 }

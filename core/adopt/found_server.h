@@ -20,8 +20,9 @@ struct FoundPatroni {
     QString unit; ///< "" = there is none
     QString file;
     QString member;
-    QJsonArray members; ///< as patronictl lists them
-    QJsonObject config; ///< the dynamic one, without PostgreSQL's part
+    QJsonArray members;   ///< as patronictl lists them
+    QJsonObject config;   ///< the dynamic one, without PostgreSQL's part
+    QStringList roleKeys; ///< such as pg_hba_replica, in its file or in the dynamic configuration
 };
 
 /// A PostgreSQL that runs on a host, as core/plan/recipes/adoption/read_server.sh tells of it.

@@ -3,6 +3,7 @@
 #include "core/base/home_path.h"
 #include "core/base/task_table.h"
 #include "core/facts/host/haproxy_instance.h"
+#include "core/facts/postgres/role_specific_keys.h"
 #include "core/plan/context.h"
 #include "core/plan/member_check/member_check_recipe.h"
 #include "core/plan/new_access/new_access.h"
@@ -20,6 +21,7 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/patroni/settings_safety.h"
 #include "core/plan/recipes/patroni/slot_removal.h"
@@ -129,6 +131,17 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
                                  {model->name, taskCommand(TaskId::Migrate)})
                         : Advice(PlanText::tr("use the same OS release on all members, or set postgres.locale to C"))));
     }
+}
+
+void warnOfRoleSpecificKeys(const PlanContext &context, PlanBuilder &builder)
+{
+    const QStringList keys = roleSpecificKeys(presentConfig(context).value_or(QJsonObject()));
+    if (!keys.isEmpty())
+        builder.warn(
+            {PlanText::tr("neither tries nor changes these keys of Patroni's dynamic configuration, which "
+                          "override the project's parameters and access rules with Patroni 5: %1")
+                 .arg(keys.join(QStringLiteral(", "))),
+             PlanText::tr("move their values into the project, and remove the keys with pc edit-config on a member")});
 }
 
 /// Also of a project without TLS: the hosts may have it.
@@ -343,6 +356,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseUnusableVirtualIp(context, builder);
     refuseUnsupportedVersions(context, builder);
     refuseUnsafeTakeOver(context, builder);
+    warnOfRoleSpecificKeys(context, builder);
     planAlertingRemoval(context, builder);
     planTakeOver(context, builder);
     planOperatingSystem(context, builder);

@@ -1,5 +1,6 @@
 #include "core/cluster/config/config_effect.h"
 
+#include "core/facts/postgres/role_specific_keys.h"
 #include "core/project/start_parameters.h"
 
 namespace howdah {
@@ -14,13 +15,16 @@ ConfigEffect configEffect(const QJsonObject &changes)
         }
         const QJsonObject postgresql = changes.value(key).toObject();
         for (const QString &part : postgresql.keys()) {
-            if (part == QLatin1String("pg_hba") || part == QLatin1String("pg_ident"))
+            const QString base = baseKeyOf(part);
+            if (base == QLatin1String("pg_hba") || base == QLatin1String("pg_ident")) {
                 effect.hostRules = true;
-            else if (part != QLatin1String("parameters"))
+            } else if (base == QLatin1String("parameters")) {
+                for (const QString &setting : postgresql.value(part).toObject().keys())
+                    (needsRestart(setting) ? effect.restart : effect.reload) << setting;
+            } else {
                 effect.patroni << part;
+            }
         }
-        for (const QString &setting : postgresql.value(QLatin1String("parameters")).toObject().keys())
-            (needsRestart(setting) ? effect.restart : effect.reload) << setting;
     }
     return effect;
 }

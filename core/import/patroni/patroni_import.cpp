@@ -172,7 +172,7 @@ Result<> checkDelay(const ValueReader &settings, Gathered &gathered)
 {
     const auto delay = QStringLiteral("recovery_min_apply_delay");
     const std::optional<ValueReader> postgresql = settings.map(QStringLiteral("postgresql"));
-    for (const char *name : {"recovery_conf", "parameters"}) {
+    for (const char *name : {"recovery_conf", "parameters", "parameters_replica"}) {
         const std::optional<ValueReader> section = postgresql ? postgresql->map(QLatin1String(name)) : std::nullopt;
         if (!section || !isConfigured(*section, delay))
             continue;

@@ -38,3 +38,10 @@ def test_a_data_directory_that_is_a_mount_point_is_a_blocker(member):
         return any(blocker.startswith(f"{data} is a mount point") for blocker in blockers(member, data))
 
     assert is_named("/") and not is_named(member.data)
+
+
+def test_keys_for_one_role_are_found_in_both_configurations_of_patroni(tmp_path):
+    (tmp_path / "patroni.yml").write_text("postgresql:\n  pg_hba_replica: [local all all peer]\n  # pg_ident_replica: []\n  pg_hba: []\n")
+    (tmp_path / "patroni.dynamic.json").write_text('{"postgresql": {"parameters": {"log_line_prefix": "#"}, "parameters_primary": {}, "pg_hba_replica": []}}')
+    script = host_script("plan/recipes/adoption/old_patroni.sh") + 'as_postgres() { "$@"; }; manager_file=$1/patroni.yml; role_specific_keys "$1"'
+    assert subprocess.check_output(["sh", "-c", script, "test", tmp_path], text=True).split() == ["parameters_primary", "pg_hba_replica"]

@@ -185,6 +185,16 @@ TEST(SourceMeaning, BackupsKeepTheirEncryptionAndSchedule)
     EXPECT_EQ(backup.fullSchedule, "");
 }
 
+TEST(SourceMeaning, KeysForOneRoleAreNamedAndNotAppliedToEveryMember)
+{
+    const QByteArray keys = "parameters_primary: {work_mem: 77MB}, pg_hba_replica: ['host all all 10.7.0.0/16 md5']";
+    for (const QByteArray &file : {patroni({}, ", " + keys), dcs("postgresql: {" + keys + "}")}) {
+        const ImportedProject result = imported({file});
+        EXPECT_TRUE(notes(result, "parameters_primary") && notes(result, "pg_hba_replica")) << file.data();
+        EXPECT_FALSE(result.project.postgres.parameters.contains("work_mem"));
+    }
+}
+
 TEST(SourceTopology, IsRefusedIfAProjectCannotRepresentIt)
 {
     const QByteArray table = "+ Cluster: shop (1) +\n| Member | Host | Role | Tags |\n";
@@ -205,6 +215,7 @@ TEST(SourceTopology, IsRefusedIfAProjectCannotRepresentIt)
              {{pigsty({}, ", pg_role: replica, pg_upstream: 10.1.0.3")}, "a cascading replica"},
              {{second, patroni({}, ", recovery_conf: {recovery_min_apply_delay: 4h}")}, "a delayed replica"},
              {{hosts, "postgresql_parameters: [{option: recovery_min_apply_delay, value: 1h}]\n"}, "a delayed replica"},
+             {{second, patroni({}, ", parameters_replica: {recovery_min_apply_delay: 4h}")}, "a delayed replica"},
              {{pigsty({}, ", pg_delay: 1d")}, "a delayed replica"},
              {{patroni("tags: {nostream: true}")}, "does not stream"},
              {{table + "| a | 10.1.0.1:5432 | Leader | |\n| b | 10.1.0.1:5433 | Replica | |\n"}, "one member per host"},

@@ -31,6 +31,12 @@ old_patronictl() (
     run_patronictl 60 "$manager_file" "$@" </dev/null
 )
 
+# DATA: the names of the keys with which Patroni 5 configures the members of one role.
+role_specific_keys() {
+    as_postgres grep -hsv '^[[:space:]]*#' "$manager_file" "$1/patroni.dynamic.json" |
+        grep -owE '(parameters|pg_hba|pg_ident|pg_hosts)_(primary|replica|standby_leader)' | sort -u
+}
+
 # A line for each thing that would not survive it.
 patroni_obstacles() {
     if [ -z "$manager" ]; then

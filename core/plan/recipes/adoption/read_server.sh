@@ -18,6 +18,7 @@ grep -lsxE 'postgres|postmaster' /proc/[0-9]*/comm | sed 's/comm$/cwd/' | xargs 
     if meet_patroni "$data"; then
         printf 'patroni-%s %s\n' unit "$manager" file "$manager_file" member "$(patroni_says name)" members "$(old_patronictl list -f json | tr -d '\n')"
         sql "SELECT 'patroni-config ' || (pg_read_file('patroni.dynamic.json', 0, 1048576, true)::jsonb - 'postgresql' - 'standby_cluster')::text"
+        role_specific_keys "$data" | sed 's/^/patroni-role-key /'
     fi
     obstacles "$data"
     grep -rlsE '^[[:space:]]*(pg|db)[0-9]*-path' /etc/pgbackrest.conf /etc/pgbackrest | sed 's/^/pgbackrest /'

@@ -61,7 +61,8 @@ def await_answer(path: str) -> Dict[str, Any]:
 
 
 def other_member_leads() -> bool:
-    return any(member["role"] == "leader" and member["name"] != patroni_file()["name"] for member in await_answer("/cluster")["members"])
+    """Patroni 5 lists the holder of the leader lock as promoted until its promotion has ended."""
+    return any(member["role"] in ("leader", "promoted") and member["name"] != patroni_file()["name"] for member in await_answer("/cluster")["members"])
 
 
 def is_primary() -> bool:

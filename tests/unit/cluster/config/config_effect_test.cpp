@@ -24,6 +24,18 @@ TEST(ConfigEffects, AreToldApart)
     EXPECT_FALSE(configEffect({{"ttl", 20}}).hostRules);
 }
 
+TEST(ConfigEffects, OfAKeyForOneRoleAreThoseOfItsBaseKey)
+{
+    const QJsonObject server{{"parameters_primary", QJsonObject{{"shared_buffers", "2GB"}}},
+                             {"parameters_standby_leader", QJsonObject{{"work_mem", "64MB"}}},
+                             {"pg_hba_replica", QJsonArray{"host all all all reject"}}};
+    const ConfigEffect effect = configEffect({{"postgresql", server}});
+    EXPECT_EQ(effect.restart, QStringList{"shared_buffers"});
+    EXPECT_EQ(effect.reload, QStringList{"work_mem"});
+    EXPECT_EQ(effect.patroni, QStringList());
+    EXPECT_TRUE(effect.hostRules);
+}
+
 TEST(ConfigEffects, StandInTheForecast)
 {
     const OperationForecast seen =
