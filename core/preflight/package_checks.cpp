@@ -1,5 +1,6 @@
 #include "core/preflight/fact_checks.h"
 
+#include "core/facts/host/upstream_version.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/recipes/packages/additional_sources.h"
 #include "core/plan/recipes/packages/required_versions.h"
@@ -123,6 +124,34 @@ void checkKnownDefects(const PreflightInput &input, const Host &host, const Host
                       hint);
 }
 
+void checkKnownVersions(const PreflightInput &input, const Host &host, const HostFacts &facts, PreflightItems &items)
+{
+    struct KnownSeries {
+        Component component;
+        const char *program;
+        QVersionNumber newest; ///< without the segments that compatible releases change
+    };
+    static const std::vector<KnownSeries> known{{Component::Patroni, "Patroni", {5}},
+                                                {Component::Etcd, "etcd", {3, 7}},
+                                                {Component::PgBackRest, "pgBackRest", {2}}};
+    const Result<Platform> platform = platformFor(input.project, facts.os);
+    const Result<QStringList> wanted = wantedPackages(input.project, host, facts);
+    if (!platform || !wanted)
+        return;
+    for (const auto &[component, program, newest] : known) {
+        const QString package = platform->packagesOf(component).value(0);
+        QVersionNumber version = packagedVersion(input.project, input.inputs, *platform, facts, component);
+        if (version.isNull()) // a source that the deployment adds can only offer a later one
+            version = upstreamVersion(facts.candidates.value(package));
+        if (wanted->contains(package) && version > newest && !newest.isPrefixOf(version))
+            items.warning(
+                host.name, "unknown-version",
+                PreflightText::tr("%1 %2 is newer than version %3, the latest that this release of Howdah knows")
+                    .arg(QLatin1String(program), version.toString(), newest.toString()),
+                PreflightText::tr("upgrade Howdah, or try this version on a test cluster first"));
+    }
+}
+
 } // namespace
 
 void fact_check::packages(const PreflightInput &input, PreflightItems &items)
@@ -131,6 +160,7 @@ void fact_check::packages(const PreflightInput &input, PreflightItems &items)
         if (const auto facts = input.facts.constFind(host.name); facts != input.facts.constEnd()) {
             checkHost(input, host, *facts, items);
             checkKnownDefects(input, host, *facts, items);
+            checkKnownVersions(input, host, *facts, items);
         }
     }
 }

@@ -107,7 +107,7 @@ const std::vector<Case> cases = {
      [](World &w) {
          of(w, "pg2").os.versionId = QStringLiteral("12");
          for (const QString &p : wantedPackages(w.project, w.project.hosts[1], of(w, "pg2")).value_or(QStringList()))
-             of(w, "pg2").candidates.insert(p, QStringLiteral("3"));
+             of(w, "pg2").candidates.insert(p, of(w, "pg1").candidates.value(p, "3"));
      },
      "", "plan", problem, "pg1 would run PostgreSQL 17, but pg2 would run PostgreSQL 15"},
     {"LittleMemory", [](World &w) { of(w, "pg1").memory = gibi / 4; }, "pg1", "memory", problem, "not enough memory"},
@@ -211,6 +211,17 @@ const std::vector<Case> cases = {
          of(w, "lb1").installed.insert(QStringLiteral("pgbouncer"), QStringLiteral("1.26.1-1"));
      },
      "lb1", "package-defect", Verdict::Warning, "CVE-2026-145683"},
+    {"UnknownPatroniIsInstalled", [](World &w) { of(w, "pg2").installed.insert("patroni", "6.0.0-1"); }, "pg2",
+     "unknown-version", warning, "Patroni 6.0.0"},
+    {"UnknownEtcdIsOffered", [](World &w) { of(w, "pg1").candidates.insert("etcd-server", "3.8.0-1"); }, "pg1",
+     "unknown-version", warning, "etcd 3.8.0"},
+    {"UnknownPgBackRestIsOfferedByPgdg",
+     [](World &w) {
+         w.project.packages.source = PackageSource::Pgdg;
+         w.project.postgres.version = 17;
+         of(w, "pg3").candidates.insert("pgbackrest", "3.0.0-1.pgdg13+1");
+     },
+     "pg3", "unknown-version", warning, "pgBackRest 3.0.0"},
     {"TooLittleMemoryForDnf",
      [](World &w) {
          of(w, "lb1").os = {"rocky", "rhel", "9.6", {}, "Rocky Linux 9.6", "x86_64"};

@@ -31,8 +31,9 @@ inline HostFacts freshFacts(const Project &project, const Host &host)
     facts.addresses = {host.memberAddress(), QStringLiteral("fe80::1")};
     facts.mounts = {{QStringLiteral("/dev/sda1"), QStringLiteral("/"), QStringLiteral("ext4"),
                      QStringLiteral("rw,relatime"), 20 * gibi, 15 * gibi}};
+    const QMap<QString, QString> offered{{"patroni", "5.9.0-1"}, {"etcd-server", "3.7.9-1"}, {"pgbackrest", "2.99-1"}};
     for (const QString &package : wantedPackages(project, host, facts).value_or(QStringList()))
-        facts.candidates.insert(package, QStringLiteral("9.0"));
+        facts.candidates.insert(package, offered.value(package, QStringLiteral("9.0")));
     facts.hasAllPackageLists = true;
     facts.listeners = {{QStringLiteral("0.0.0.0"), 22, QStringLiteral("sshd")}};
     return facts;
