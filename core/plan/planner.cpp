@@ -36,6 +36,7 @@
 #include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/plan/recipes/round_trip.h"
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/stale_files.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -381,6 +382,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planLdap(context, builder);
     planServerFiles(context, builder);
     planTrials(context, builder);
+    planRoundTripTrials(context, builder);
     planSlotRemoval(context, builder);
     planSettingsRepair(context, builder);
     planPatroni(context, builder);

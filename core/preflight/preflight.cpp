@@ -1,6 +1,7 @@
 #include "core/preflight/preflight.h"
 
 #include "core/facts/live/repository_access.h"
+#include "core/plan/recipes/round_trip.h"
 #include "core/preflight/backup/store_probe.h"
 #include "core/preflight/member_probe.h"
 #include "core/preflight/mirror_probe.h"
@@ -59,6 +60,19 @@ void addBucket(const PreflightInput &input, const Repository &repository, const 
     }
 }
 
+/// The check "reach" reports a member that cannot be measured.
+void addRoundTrip(const Project &project, const HostTransports &transports, const std::stop_token &stop,
+                  PreflightItems &items)
+{
+    QByteArray printed;
+    for (const Trial &trial : roundTripTrials(project)) {
+        if (const std::shared_ptr<Transport> transport = transports.value(trial.host))
+            printed += transport->run(trial.command, stop).value_or(CommandOutput()).out;
+    }
+    if (const std::optional<Note> slow = roundTripWarning(printed))
+        items.warning({}, "round-trip", PreflightText::tr("the deployment %1").arg(slow->what), slow->hint);
+}
+
 } // namespace
 
 Result<PreflightReport> preflight(const PreflightInput &input, const HostTransports &transports,
@@ -74,6 +88,7 @@ Result<PreflightReport> preflight(const PreflightInput &input, const HostTranspo
             items.notChecked(host.name, "reach",
                              PreflightText::tr("connections were not tested because the host is unreachable"));
     }
+    addRoundTrip(input.project, transports, stop, items);
     items.add(probeMirrors(input.project, input.facts, transports, stop));
     items.add(probePackages(input.project, input.facts, input.inputs, transports, stop));
     items.add(probeSettings(input.project, input.facts, transports, stop));

@@ -1,6 +1,7 @@
 #include "core/workflow/trials.h"
 
 #include "core/base/line_splitter.h"
+#include "core/plan/recipes/round_trip.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>
@@ -93,7 +94,10 @@ void tryPlan(Plan &plan, const Transports &transports, const Redactor &redactor,
         return;
     }
     std::vector<TrialFinding> merged;
+    QByteArray printed;
     for (std::size_t i = 0; i < trials.size(); ++i) {
+        if (outputs[i])
+            printed += outputs[i]->out + '\n';
         for (TrialFinding &finding : trialFindings(outputs[i], redactor)) {
             finding.hint = trials[i].hint;
             auto same = std::ranges::find_if(merged, [&](const TrialFinding &other) {
@@ -105,6 +109,8 @@ void tryPlan(Plan &plan, const Transports &transports, const Redactor &redactor,
     }
     for (const TrialFinding &finding : merged)
         applyFinding(finding, plan);
+    if (const std::optional<Note> slow = roundTripWarning(printed))
+        plan.steps.front().changes.front().notes.push_back(*slow);
 }
 
 void tryPlan(Prepared &prepared, const Transports &transports, const std::stop_token &stop)

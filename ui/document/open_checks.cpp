@@ -1,5 +1,6 @@
 #include "ui/document/open_checks.h"
 
+#include "core/plan/summary/plan_summary.h"
 #include "core/platform/platform.h"
 #include "ui/document/tested_repositories.h"
 
@@ -46,6 +47,10 @@ bool isSuperseded(const PreflightItem &item, const Workspace &workspace, bool is
         if (isWarning) // a deployment does not change the bucket's settings
             return false;
     }
+    if (item.check == u"round-trip" && isComparedSince
+        && std::ranges::any_of(planNotes(workspace.comparison.latest()->plan),
+                               [&](const PlanWarning &note) { return note.hint == item.hint; }))
+        return true; // the comparison has measured it again
     // A comparison reports these itself.
     if (item.check == u"plan" || item.check == u"wipe" || item.check == u"login")
         return isWarning || isComparedSince || workspace.hasDeployedSince(knowledge.checkedAt());

@@ -191,6 +191,7 @@ TEST(HostScripts, patroni_has_one_http_client)
         "core/facts/live/probe_links.py\n"
         "core/facts/live/resident_http.py\n"
         "core/plan/recipes/patroni/await_certificate.sh\n"
+        "core/plan/recipes/time_connections.sh\n"
         "core/preflight/backup/send_https.py\n"
         "core/preflight/backup/send_https.sh\n"
         "core/preflight/ports/probe_ports.sh\n"

@@ -11,6 +11,7 @@ namespace howdah::test::preflight_test {
 TEST(Preflight, AHostThatDoesNotAnswerStopsNoCheckOfTheOthers)
 {
     World world;
+    world.project.patroni.synchronousMode = SynchronousMode::On;
     world.facts.remove(QStringLiteral("pg1"));
     world.failures.insert(QStringLiteral("pg1"), {ErrorKind::Connect, QStringLiteral("no answer"), {}, {}});
     std::vector<std::shared_ptr<FakeHost>> fakes;
@@ -21,6 +22,9 @@ TEST(Preflight, AHostThatDoesNotAnswerStopsNoCheckOfTheOthers)
         fakes.back()->expect({.contains = QStringLiteral("listen on"), .out = "ready\n", .repeats = true});
         fakes.back()->expect(
             {.contains = QStringLiteral("connect to"), .out = "0\t1\tConnection refused\n", .repeats = true});
+        fakes.back()->expect({.contains = QStringLiteral("measure the round trip"),
+                              .out = "howdah-round-trip 31 pg2 pg3\n",
+                              .repeats = true});
         fakes.back()->expect({.contains = QStringLiteral("print-uris"), .repeats = true});
     }
     fakes[0]->expect(
@@ -42,6 +46,7 @@ TEST(Preflight, AHostThatDoesNotAnswerStopsNoCheckOfTheOthers)
     EXPECT_TRUE(has("pg1", "reach", Verdict::NotChecked));
     EXPECT_TRUE(has("pg2", "bucket", Verdict::NotChecked));
     EXPECT_TRUE(has("pg2", "reach", Verdict::Problem));
+    EXPECT_TRUE(has("", "round-trip", Verdict::Warning));
     EXPECT_TRUE(has("pg3", "plan", Verdict::Ok));
     EXPECT_TRUE(has("lb1", "mirrors", Verdict::NotChecked));
 
@@ -50,7 +55,7 @@ TEST(Preflight, AHostThatDoesNotAnswerStopsNoCheckOfTheOthers)
         if (hosts.isEmpty() || hosts.last() != item.host)
             hosts << item.host;
     }
-    EXPECT_EQ(hosts, (QStringList{"pg1", "pg2", "pg3", "lb1"}));
+    EXPECT_EQ(hosts, (QStringList{"pg1", "pg2", "pg3", "lb1", ""}));
 }
 
 TEST(Preflight, StoppedIsNoFinding)

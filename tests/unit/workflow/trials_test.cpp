@@ -46,6 +46,16 @@ TEST_F(Trials, ANewPlanIsTriedAgainUnderTheLockBeforeAnythingIsStored)
     EXPECT_FALSE(trace().contains("store"));
 }
 
+TEST_F(Trials, ASlowRoundTripIsOneWarning)
+{
+    answer("howdah-round-trip 31 pg1 pg2\n");
+    const Prepared prepared = prepare(workflow_);
+    EXPECT_TRUE(prepared.plan.blocked.empty() && prepared.plan.losses().empty());
+    const std::vector<Note> notes = prepared.plan.steps.front().notes();
+    ASSERT_EQ(notes.size(), 1U);
+    EXPECT_TRUE(notes.front().what.contains("31 ms"));
+}
+
 TEST_F(Trials, AnExistingFailureAndATrialThatCannotRunAreWarnings)
 {
     for (const auto &[out, status] : {std::pair{"howdah-trial\texisting\tPostgreSQL\t\tno\n", 0}, std::pair{"", 127}}) {

@@ -82,7 +82,9 @@ INSTANTIATE_TEST_SUITE_P(WithAndWithoutManagedEntries, ChangedCluster, testing::
 TEST_P(ChangedCluster, IsTriedOnEveryMemberOnlyIfSomethingChanges)
 {
     EXPECT_TRUE(cluster_.plan().trials.empty());
-    EXPECT_TRUE(Simulation(plainProject()).plan().trials.empty());
+    Project asynchronous = plainProject();
+    asynchronous.patroni.synchronousMode = SynchronousMode::Off;
+    EXPECT_TRUE(Simulation(asynchronous).plan().trials.empty());
     cluster_.project.postgres.parameters["timezone"] = "Europe/Berln";
     const Plan plan = cluster_.plan();
     ASSERT_EQ(plan.trials.size(), cluster_.project.withRole(Role::Postgres).size());
