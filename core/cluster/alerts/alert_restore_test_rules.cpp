@@ -67,7 +67,8 @@ std::optional<Alert> overdueTest(const AlertSight &sight, const RestoreTestStatu
 /// Returns false if the project schedules no test.
 bool addRestoreTestTimers(const AlertInput &input, std::vector<Alert> &found)
 {
-    const QString timer = RestoreTestNames(input.project).timer();
+    const RestoreTestNames names(input.project);
+    const QString timer = names.timer();
     bool isScheduled = false;
     QStringList inactive;
     for (const Host &host : input.project.hosts) {
@@ -79,9 +80,10 @@ bool addRestoreTestTimers(const AlertInput &input, std::vector<Alert> &found)
             && facts->unit(timer).active != QLatin1String("active"))
             inactive << host.name;
     }
-    // No member has the timer until the schedule is deployed.
-    const bool isDeployed =
-        std::ranges::any_of(input.facts, [&](const HostFacts &host) { return host.unit(timer).load != u"not-found"; });
+    // The first deployment of a schedule records its start, in a file that remains if the timer is removed.
+    const bool isDeployed = std::ranges::any_of(input.facts, [&](const HostFacts &host) {
+        return host.unit(timer).load != u"not-found" || host.file(names.scheduledSince()).content.has_value();
+    });
     if (isDeployed && !inactive.isEmpty()) {
         found.push_back(alertOn(
             {}, AlertKind::BackupTimer, AlertLevel::Warning,

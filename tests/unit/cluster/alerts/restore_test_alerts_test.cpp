@@ -39,6 +39,14 @@ TEST_F(RestoreTestAlerts, AScheduleThatIsNotDeployedYetRaisesNothing)
     EXPECT_EQ(raised(), "");
 }
 
+TEST_F(RestoreTestAlerts, ATimerThatWasRemovedFromAllMembersIsReported)
+{
+    schedule(now.addDays(-30));
+    for (const char *host : {"pg1", "pg2", "pg3"})
+        facts[host].units["restore_test_demo.timer"] = {};
+    EXPECT_EQ(raised(), "backup-timer warning");
+}
+
 TEST_F(RestoreTestAlerts, WithoutAScheduleOnlyAFailureIsReported)
 {
     facts["pg1"].units["restore_test_demo.timer"] = {};
