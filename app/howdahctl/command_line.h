@@ -28,6 +28,8 @@ struct CommonOptions {
     bool full = false;      ///< --full: also print the scripts and programs
     bool onlyCheck = false; ///< update --check
     bool overwrite = false; ///< --overwrite: deploy files that are older than the cluster
+    /// --confirm named the other site, which confirms the new defaults of this one, and no other loss.
+    bool confirmsNewDefaults = false;
 };
 
 struct PlanOptions {

@@ -6,6 +6,7 @@
 #include "app/howdahctl/terminal/agreement.h"
 #include "app/howdahctl/terminal/console.h"
 #include "core/base/text_only.h"
+#include "core/plan/recipes/former_values.h"
 
 #include <QJsonArray>
 #include <QJsonDocument>
@@ -53,7 +54,8 @@ std::optional<Consent> consentFor(const CommonOptions &common, const Prepared &p
     const Plan &plan = prepared.plan;
     if (plan.isEmpty())
         return Consent();
-    return agreed(common, prepared.forecast.peril, common.confirm,
+    const Peril &peril = prepared.forecast.peril;
+    return agreed(common, peril, common.confirmsNewDefaults ? nameForNewDefaults(peril) : common.confirm,
                   plan.steps.size() > 1 ? QStringLiteral("Run these %1 steps?").arg(plan.steps.size())
                                         : QStringLiteral("Continue?"));
 }

@@ -91,7 +91,10 @@ int updatePeer(const CommonOptions &common, const PeerOptions &options, bool bef
     if (!isOutdated->value_or(!beforeDeployment))
         return Success;
     tell(QStringLiteral("Deploying the other site, %1.").arg(options.projectFile));
-    return runDeploy(optionsOfPeer(common, options), {});
+    CommonOptions other = optionsOfPeer(common, options);
+    const Result<Project> own = loadProject(common.projectFile);
+    other.confirmsNewDefaults = own && common.confirm == own->cluster;
+    return runDeploy(other, {});
 }
 
 /// `hasRun` is set if the run has succeeded, and has changed something.

@@ -180,6 +180,11 @@ std::vector<FormerValue> formerValues(const Project &project, const ClusterFacts
     return values;
 }
 
+QString nameForNewDefaults(const Peril &peril)
+{
+    return std::ranges::all_of(peril.losses, &Loss::isFormerDefault) ? peril.name : QString();
+}
+
 void guardFormerValues(const PlanContext &context, Plan &plan)
 {
     if (!context.initialized || plan.steps.empty())

@@ -24,4 +24,7 @@ struct FormerValue {
 /// Blocks the plan while it would replace a value that was set by hand, and adds a loss for each other one.
 void guardFormerValues(const PlanContext &context, Plan &plan);
 
+/// The name that confirms `peril` if all its losses are former defaults, and otherwise "". A deployment of two sites types it for the other one.
+[[nodiscard]] QString nameForNewDefaults(const Peril &peril);
+
 } // namespace howdah

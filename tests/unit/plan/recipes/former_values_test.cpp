@@ -75,6 +75,18 @@ protected:
 
 INSTANTIATE_TEST_SUITE_P(WithAndWithoutRecord, EarlierCluster, testing::Bool());
 
+TEST_P(EarlierCluster, HasOnlyItsNewDefaultsConfirmedByTheNameOfTheOtherSite)
+{
+    Peril peril{"prod", cluster_.plan().losses()};
+    ASSERT_FALSE(peril.isNone());
+    EXPECT_TRUE(Consent::typed(peril, nameForNewDefaults(peril)));
+    for (const bool hasCommits : {true, false}) {
+        Peril more = peril;
+        more.losses.push_back({"something else", {}, hasCommits});
+        EXPECT_FALSE(Consent::typed(more, nameForNewDefaults(more)));
+    }
+}
+
 TEST_P(EarlierCluster, RequiresConsentToEachNewDefaultWithAnEffect)
 {
     EXPECT_EQ(
