@@ -15,7 +15,7 @@ CONDITIONAL = {"howdah_" + name for name in (
     "postgres_setting_overridden", "postgres_slot_left", "postgres_slot_withheld", "unit_disabled", "watchdog_unusable",
     "postgres_subscription_asynchronous", "postgres_subscription_failing", "subscription_copy_failing", "sequence_used_ratio",
     "balancer_port_unbound", "balancer_server_closed", "member_backup_failed", "member_login_fails", "member_repository_down",
-    "member_slot_missing", "restore_estimate_seconds", "site_condition", "site_lag_seconds", "site_standby")}
+    "member_commits_lost", "member_slot_missing", "restore_estimate_seconds", "site_condition", "site_lag_seconds", "site_standby")}
 
 
 def main() -> None:

@@ -70,6 +70,9 @@ def service_cases() -> List[Case]:
         fault("a member that would not start", {fact("pg2", "service_would_not_start", service="postgresql"): 1}, 2 * MINUTE,
               "would-not-start problem host=pg2 service=postgresql"),
         fault("a login fails", {fact("pg2", "member_login_fails", role="rewinder", error="denied"): 1}, 30, "login-fails problem role=rewinder error=denied"),
+        fault("two losses, one acknowledged while a member lacks etcd",
+              {fact(host, "member_commits_lost", loss=loss, former_leader="pg3"): 0 if (host, loss) == ("pg1", "7-1-8") else 5
+               for host in ("pg1", "pg2") for loss in ("7-1-8", "7-2-9")}, 0, "commits-lost problem former_leader=pg3 loss=7-2-9"),
         fault("a slot is missing", {fact("pg2", "member_slot_missing", slot="cdc"): 1}, 30, "slot-missing warning host=pg2 slot=cdc"),
         fault("a backup failed", {fact("pg1", "member_backup_failed", repo="1", type="diff", error="denied"): 1}, 30,
               "backup-failed warning host=pg1 repo=1 type=diff error=denied"),

@@ -163,6 +163,12 @@ groups:
     annotations:
       summary: "{{ $labels.host }} archives and replays WAL with plain pgBackRest, because Howdah's program cannot start."
       next_step: "Run howdahctl status for the command that shows the error."
+  - alert: commits-lost
+    expr: min by (cluster, former_leader, loss) (howdah_member_commits_lost{job="demo-node"}) > 0
+    labels: {severity: problem}
+    annotations:
+      summary: "The failover from {{ $labels.former_leader }} has lost transactions: {{ $value }}."
+      next_step: "List them with howdahctl history --losses, and then run howdahctl history --acknowledge."
   - alert: login-fails
     expr: max by (cluster, role, error) (howdah_member_login_fails{job="demo-node"}) == 1
     for: 30s

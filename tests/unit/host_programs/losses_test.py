@@ -11,6 +11,7 @@ import pytest
 
 from conftest import Member, await_true, call
 from howdah.member import final_wal
+from howdah.member.commit_waits import note_commit_waits
 from howdah.member.wal_directory import Wal
 from howdah.member.losses import update_reports
 
@@ -71,6 +72,28 @@ def test_every_lost_transaction_is_listed_and_none_that_survived(pair):
     tables = {str(each["xid"]): each["tables"] for each in report.transactions}
     assert (report.unknown, report.lost) == ("", 102)
     assert tables == {xid: ["app: rows"] for xid in lost} | {nested: ["app: other"], early: ["app: other"]}
+
+
+@pytest.mark.parametrize("doubt", ["", "unnoted", "alone", "until the fork", "server", "role", "subscription", "too many"])
+def test_lost_commits_have_waited_only_if_every_setting_says_so(pair, doubt):
+    def note(has_standbys=True):
+        note_commit_waits(pair.wal, has_standbys, lambda database, statement: pair.old.sql(statement, database))
+
+    if doubt != "unnoted":
+        note(doubt != "until the fork")
+    if doubt == "role":
+        pair.old.sql("CREATE ROLE hasty; ALTER ROLE hasty SET synchronous_commit = local")
+    pair.promote()
+    pair.old.sql(INSERT * (int(pair.old.sql("SHOW max_connections")) + 1 if doubt == "too many" else 1), "app")
+    if doubt == "server":
+        pair.old.sql("ALTER SYSTEM SET synchronous_commit = local")
+    elif doubt == "subscription":
+        pair.old.sql("CREATE SUBSCRIPTION feed CONNECTION 'host=%s' PUBLICATION feed WITH (connect = false); ALTER SUBSCRIPTION feed ENABLE" % pair.old.home)
+    if doubt not in ("unnoted", "role"):
+        note(doubt != "alone")
+    pair.old.stop("immediate")
+    (report,) = pair.reports()
+    assert (report.lost > 0, report.waited) == (True, not doubt)
 
 
 def test_a_report_that_a_power_failure_has_emptied_is_written_again(pair):

@@ -17,6 +17,7 @@ from howdah.member.divergence import DivergenceWatch
 from howdah.member.evidence import Evidence, Fault
 from howdah.member.fence import WATCH_PERIOD, Fence
 from howdah.member.final_wal import PrimaryWatch
+from howdah.member.loss_records import OPEN, UNCONFIRMED, LossRecords
 from howdah.member.losses import LossWatch
 from howdah.member.lost_leader import awaits_archive, needed_position, set_needed_position
 from howdah.member.probes import ActivityProbe, postmaster_pid, probe_disks, probe_period, probe_server
@@ -52,9 +53,9 @@ def reported(fault: Fault) -> Dict[str, str]:
     return {"kind": fault.kind, "detail": fault.detail, **({"error": fault.error} if fault.error else {})}
 
 
-def finding(metric: str, **labels: Any) -> str:
+def finding(metric: str, figure: int = 1, **labels: Any) -> str:
     texts = ('%s="%s"' % (name, re.sub(r"[^ !#-\[\]-~]", "'", str(value))[:200]) for name, value in labels.items())
-    return "%s{%s} 1" % (metric, ",".join(texts))
+    return "%s{%s} %d" % (metric, ",".join(texts), figure)
 
 
 def metrics(state: Dict[str, Any]) -> str:
@@ -72,6 +73,12 @@ def metrics(state: Dict[str, Any]) -> str:
     lines += [
         finding("backup_failed", repo=each["repository"], type=each["type"], error=each["error"])
         for each in state["failed_backups"]
+    ]
+    # An acknowledged loss is 0, which overrules a member that has not read the acknowledgment.
+    lines += [
+        finding("commits_lost", each["lost"] * (each["state"] == OPEN), loss=each["id"], former_leader=each["member"])
+        for each in state["loss_records"]
+        if each["state"] != UNCONFIRMED
     ]
     if state["repositories"].get("error"):
         lines.append(finding("repository_down", repo=state["repositories"]["down"]))
@@ -94,6 +101,7 @@ class MemberCheck:
         self.histories = SharedHistories(settings.etcd())
         self.divergence = DivergenceWatch(settings, self.activity, settings.etcd())
         self.primary, self.losses = PrimaryWatch(settings), LossWatch(settings, self.activity)
+        self.loss_records = LossRecords(settings, settings.etcd(), self.state.get("loss_records", []))
         self.site = SiteWatch(settings, self.activity) if settings.peer else None
         self.backlog = BacklogWatch(settings, self.activity, self.state.get("backlog", {}))
         self.start = StartWatch(settings)
@@ -109,6 +117,14 @@ class MemberCheck:
 
     def follow_primary(self) -> None:
         self.primary.follow(self.activity.is_primary())
+
+    def note_election(self) -> None:
+        if self.activity.is_primary():
+            self.loss_records.note_election(Wal(self.settings.cluster, self.settings.data))
+
+    def share_losses(self) -> None:
+        reports = self.losses.reports  # read first, because the other thread sets it last
+        self.loss_records.run(self.losses.system, reports)
 
     def note_lost_leader(self) -> None:
         """While no other member is the leader, tells restore_command which LSN a replica needs for an automatic
@@ -161,7 +177,8 @@ class MemberCheck:
             "missing_slots": self.slots.report(),
             "failed_backups": self.backups.report,
             "repositories": self.repositories.report(),
-            "losses": self.losses.summaries(),
+            "losses": [report.summary() for report in self.losses.reports],
+            "loss_records": self.loss_records.records,
             "site": site.report._asdict() if site and site.report else {},
         }
         if state != self.state:
@@ -182,6 +199,9 @@ def main() -> None:
     repeat(WATCH_PERIOD, check.fence.publish)
     repeat(0.5, check.follow_primary)
     repeat(1, check.losses.run)
+    repeat(1, check.losses.note_waits)
+    repeat(2, check.note_election)
+    repeat(1, check.share_losses)
     repeat(2, check.start.run)
     repeat(5, ScheduledRestartWatch(check.settings, check.start.reports).run)
     repeat(0.5, check.logins.run)

@@ -9,6 +9,7 @@ import subprocess
 import time
 from typing import Any, Callable, Dict, Iterable, Iterator, List, NamedTuple, Optional, Set, Tuple
 
+from howdah.member.commit_waits import have_all_waited, note_commit_waits
 from howdah.member.final_wal import FinalWal, is_space_short, read_final_wal
 from howdah.member.probes import ActivityProbe, connect, postmaster_pid
 from howdah.member.processes import read, replace_file
@@ -60,10 +61,15 @@ class Report(NamedTuple):
     tables: List[str] = []
     transactions: List[Json] = []
     crashed: bool = False  # a session that had turned off synchronous_commit may have lost more
+    waited: bool = False  # the lost commits had to wait for the synchronous standbys
 
     def as_json(self) -> Json:
         """A report of an earlier release keeps its fields."""
-        return {name: value for name, value in self._asdict().items() if name != "crashed" or value}
+        return {name: value for name, value in self._asdict().items() if name not in ("crashed", "waited") or value}
+
+    def summary(self) -> Json:
+        """With only the first and the last transaction."""
+        return self._replace(transactions=self.transactions[:1] + self.transactions[1:][-1:]).as_json()
 
 
 def commits_after(fork: int, segment_size: int, lines: Iterable[str]) -> Decoded:
@@ -135,7 +141,10 @@ def report_of(wal: Wal, directory: str, copy: FinalWal, fork: Fork, query: Calla
         return sorted({names.get(relation, "") for relation in of} - {""})[:LISTED_TABLES]
 
     listed = [{"xid": commit.xid, "time": commit.time, "tables": tables(commit.relations)} for commit in found.commits]
-    return report._replace(lost=found.total, tables=tables(relations), transactions=listed, crashed=not found.is_clean)
+    waited = found.total > 0 and have_all_waited(wal, fork.timeline, fork.lsn, found.total, query)
+    return report._replace(
+        lost=found.total, tables=tables(relations), transactions=listed, crashed=not found.is_clean, waited=waited
+    )
 
 
 def remove_segments(directory: str) -> None:
@@ -191,8 +200,9 @@ def is_report_awaited(wal: Wal) -> bool:
 class LossWatch:
     def __init__(self, settings: Settings, activity: ActivityProbe) -> None:
         self.settings, self.activity = settings, activity
+        self.system = 0  # the identifier of the database that the reports are about
         self.reports: List[Report] = []
-        self.due = 0.0
+        self.due = self.waits_due = 0.0
 
     def query(self, database: str, statement: str) -> Any:
         connection = connect(self.settings, database)
@@ -214,6 +224,12 @@ class LossWatch:
         except psycopg.Error:
             return False
 
+    def note_waits(self) -> None:
+        sample = self.activity.current()
+        if sample and not sample.standby and (not sample.synchronous or time.monotonic() >= self.waits_due):
+            self.waits_due = time.monotonic() + (10 if sample.synchronous else 0)
+            note_commit_waits(Wal(self.settings.cluster, self.settings.data), bool(sample.synchronous), self.query)
+
     def run(self) -> None:
         if not os.path.exists(self.settings.data + "/global/pg_control"):
             return
@@ -228,11 +244,4 @@ class LossWatch:
             replace_file(
                 self.settings.state_directory + "/losses.json", json.dumps([report.as_json() for report in reports])
             )
-            self.reports = reports
-
-    def summaries(self) -> List[Json]:
-        """With only the first and the last transaction."""
-        return [
-            report._replace(transactions=report.transactions[:1] + report.transactions[1:][-1:]).as_json()
-            for report in self.reports
-        ]
+            self.system, self.reports = wal.system, reports
