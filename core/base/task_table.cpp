@@ -88,6 +88,9 @@ std::vector<TaskRow> TaskText::rows()
          .examples = "history prod.howdah\n"
                      "history prod.howdah --incidents\n"
                      "history prod.howdah --revisions -o json"},
+        {.name = "acknowledge", .id = TaskId::Acknowledge, .title = QT_TR_NOOP("Acknowledge loss"),
+         .runTitle = QT_TR_NOOP("Acknowledgment of lost transactions"), .runsAtStandbySite = true,
+         .command = "history PROJECT --acknowledge", .group = monitor},
         {.name = "report", .command = "report", .group = monitor, .examples = "report prod.howdah --days 30"},
         {.name = "support-bundle",
          .command = "support-bundle", .group = monitor, .examples = "support-bundle prod.howdah"},

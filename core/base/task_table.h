@@ -14,6 +14,7 @@ namespace howdah {
 /// The tasks that the desktop app can open.
 enum class TaskId : int {
     None,
+    Acknowledge,
     Activity,
     Backup,
     CancelSwitchover,

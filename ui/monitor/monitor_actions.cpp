@@ -6,6 +6,7 @@
 #include "core/plan/context.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/document/tasks.h"
+#include "ui/monitor/alerts/acknowledge_dialog.h"
 #include "ui/monitor/backups/backup_dialog.h"
 #include "ui/monitor/backups/recovery_dialog.h"
 #include "ui/monitor/backups/restore_point_dialog.h"
@@ -59,6 +60,8 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
     cancelSwitchover =
         make(QStringLiteral("window-close"), tr("&Cancel switchover…"), [this] { ask(CancelSwitchover{}); });
     releaseSlot = make(QStringLiteral("media-playback-start"), tr("Release slot…"), [this] { ask(ReleaseSlots{}); });
+    acknowledge = make(QStringLiteral("task-complete"), tr("Acknowledge loss…"),
+                       [this] { open(new AcknowledgeDialog(workspace_, window_)); });
     configure =
         make(QStringLiteral("document-edit"), tr("&Edit Patroni configuration…"), [this] { editConfiguration(); });
     parameters = make(QStringLiteral("configure"), tr("Parameters"), [this] {
@@ -244,6 +247,7 @@ void MonitorActions::updateCluster()
         move.refused.reset(); // paused: whom to take is chosen in the dialog
     judge(switchover, move);
     judge(releaseSlot, seen(ReleaseSlots{}));
+    judge(acknowledge, OperationForecast{tr("Acknowledge lost transactions"), {}});
     judge(cancelSwitchover, seen(CancelSwitchover{}));
     cancelSwitchover->setVisible(status.scheduled.has_value());
     QString candidate;

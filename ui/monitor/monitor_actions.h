@@ -32,6 +32,7 @@ public:
     QAction *configure;        ///< Patroni's configuration, as text
     QAction *operations;       ///< the panel
     QAction *releaseSlot;      ///< offered by its alert
+    QAction *acknowledge;      ///< lost commits; offered by their alert
     QAction *restart;
     QAction *reload;
     QAction *reinitialize;

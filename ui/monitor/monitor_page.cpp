@@ -90,6 +90,7 @@ void MonitorPage::connectParts()
     // Queued: the splitter may be resizing the panel.
     connect(watch_, &WatchPanel::maximumHeightChanged, this, &MonitorPage::shareHeight, Qt::QueuedConnection);
     connect(news_, &NewsBar::eventsRequested, this, [this] { showTab(MonitorTabs::Events); });
+    connect(news_, &NewsBar::acknowledgmentRequested, actions_->acknowledge, &QAction::trigger);
     connect(watch_, &WatchPanel::hostChosen, this, &MonitorPage::select);
     connect(watch_, &WatchPanel::wayOutRequested, this, &MonitorPage::goOut);
     watch_->setAllowed([this](const Alert &alert) {
@@ -151,6 +152,8 @@ QAction *MonitorPage::wayOut(const Alert &alert) const
         return actions_->pause;
     if (taskFor(alert).value_or(Task()).id == TaskId::Failover)
         return actions_->failover;
+    if (taskFor(alert).value_or(Task()).id == TaskId::Acknowledge)
+        return actions_->acknowledge;
     switch (definitionOf(alert.kind).action) {
     case AlertAction::ResumeOperation: return alert.subject == u"deploy" ? nullptr : actions_->upgrade;
     case AlertAction::ReleaseSlot: return actions_->releaseSlot;

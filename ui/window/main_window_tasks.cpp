@@ -40,6 +40,7 @@ void MainWindow::openTask(const Task &task)
     };
     switch (task.id) {
     case TaskId::None: return;
+    case TaskId::Acknowledge: return inMonitor(actions.acknowledge);
     case TaskId::Activity: return inMonitor(actions.activity);
     case TaskId::Backup: return inMonitor(actions.backUp);
     case TaskId::CancelSwitchover: return inMonitor(actions.cancelSwitchover);

@@ -6,6 +6,8 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/cluster/journal/host_history.h"
+#include "core/workflow/losses/acknowledge_workflow.h"
+#include "core/workflow/runner.h"
 
 #include <QJsonDocument>
 
@@ -17,13 +19,13 @@ namespace {
 
 constexpr int incidentDays = 30;
 
-JournalMarks readMarks(const Asked &asked, const Command &command)
+JournalMarks readMarks(const Survey &found, const Command &command, const std::stop_token &stop)
 {
     std::vector<std::pair<QString, std::future<Result<CommandOutput>>>> reads;
-    for (const QString &host : asked.found.facts.keys()) {
-        const std::shared_ptr<Transport> transport = asked.found.transports.value(host);
-        reads.emplace_back(host, std::async(std::launch::async,
-                                            [&, transport] { return transport->run(command, asked.session.stop()); }));
+    for (const QString &host : found.facts.keys()) {
+        const std::shared_ptr<Transport> transport = found.transports.value(host);
+        reads.emplace_back(host,
+                           std::async(std::launch::async, [&, transport] { return transport->run(command, stop); }));
     }
     JournalMarks marks;
     for (auto &[host, read] : reads) {
@@ -39,13 +41,10 @@ JournalMarks readMarks(const Asked &asked, const Command &command)
 std::vector<Incident> readIncidents(const Asked &asked)
 {
     const Project &project = asked.session.project();
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const QDateTime since = now.addDays(-incidentDays);
-    const QJsonArray history = patroniHistoryOf(asked.found.facts);
-    std::vector<Incident> incidents =
-        incidentsOf({project.cluster, asked.found.facts, history,
-                     readMarks(asked, journalMarksCommand(project, history, since, now, std::chrono::seconds(20))),
-                     readHostHistory(project, asked.found.transports, asked.session.stop()).entries});
+    const QDateTime since = QDateTime::currentDateTimeUtc().addDays(-incidentDays);
+    const IncidentEvidence evidence = readIncidentEvidence(asked.session, asked.found, std::chrono::seconds(20));
+    std::vector<Incident> incidents = incidentsOf(
+        {project.cluster, asked.found.facts, patroniHistoryOf(asked.found.facts), evidence.marks, evidence.operations});
     std::erase_if(incidents, [&](const Incident &incident) { return std::max(incident.from, incident.to) < since; });
     if (std::ranges::none_of(asked.found.facts, [](const HostFacts &host) { return host.patroniHistory.has_value(); }))
         tell(QStringLiteral("howdahctl: could not read Patroni's history, so changes of the leader may be missing"));
@@ -57,7 +56,33 @@ void printIncidentsJson(const std::vector<Incident> &incidents)
     print(QString::fromUtf8(QJsonDocument(incidentsJson(incidents)).toJson(QJsonDocument::Compact)));
 }
 
+/// It prints no progress, because the command's JSON is one array.
+Result<> acknowledgeInCluster(const Asked &asked)
+{
+    AcknowledgeWorkflow workflow;
+    const Prepared prepared = planWorkflow(
+        workflow,
+        {asked.session.project(), {}, asked.found.facts, asked.found.failures, QDateTime::currentDateTimeUtc()});
+    if (!prepared.plan.blocked.empty())
+        return fail(prepared.plan.blocked.front());
+    ClusterSession cluster = asked.session.cluster(std::nullopt);
+    const Outcome outcome = runWorkflow(workflow, prepared, Consent(), cluster, {}, asked.session.stop());
+    if (outcome.error)
+        return fail(*outcome.error);
+    return {};
+}
+
 } // namespace
+
+IncidentEvidence readIncidentEvidence(const Session &session, const Survey &found, std::chrono::seconds limit)
+{
+    const Project &project = session.project();
+    const QDateTime now = QDateTime::currentDateTimeUtc();
+    const Command marks =
+        journalMarksCommand(project, patroniHistoryOf(found.facts), now.addDays(-incidentDays), now, limit);
+    return {readMarks(found, marks, session.stop()),
+            readHostHistory(project, found.transports, session.stop()).entries};
+}
 
 void printIncidents(const Asked &asked)
 {
@@ -85,7 +110,13 @@ int acknowledgeLosses(const CommonOptions &common)
     if (!asked)
         return report(asked.error());
     const Project &project = asked->session.project();
-    const std::vector<Incident> losses = lossesToAcknowledge(project, asked->found.facts);
+    const std::vector<Incident> losses = lossesToAcknowledge(
+        project, asked->found.facts,
+        common.json ? readIncidentEvidence(asked->session, asked->found, shortJournalRead) : IncidentEvidence());
+    if (!openLosses(project.cluster, asked->found.facts).empty()) {
+        if (const Result<> stored = acknowledgeInCluster(*asked); !stored)
+            return report(stored.error());
+    }
     for (const Incident &loss : losses) {
         if (const Result<> added =
                 ClusterJournal::of(project.id).append(acknowledgmentOf(loss, QDateTime::currentDateTimeUtc()));

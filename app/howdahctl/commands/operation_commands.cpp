@@ -281,7 +281,7 @@ void OperationCommands::addRecords()
                                  ->description("Show only the failovers, outages and restarts of the last 30 days")
                                  ->excludes(losses, revisions);
     CLI::Option *acknowledge = history->add_flag("--acknowledge")
-                                   ->description("Stop showing the lost transactions in status and Monitor")
+                                   ->description("Acknowledge lost transactions, which ends their alert for all users")
                                    ->excludes(losses, revisions, incidents);
     history->footer("With -o json, prints the timelines, or what the option selects.");
     history->callback([this, incidents, acknowledge] {

@@ -1,4 +1,5 @@
 #include "app/howdahctl/command_line.h"
+#include "app/howdahctl/commands/incident_commands.h"
 #include "app/howdahctl/exit_code.h"
 #include "app/howdahctl/output/history_text.h"
 #include "app/howdahctl/output/json_result.h"
@@ -26,9 +27,8 @@ namespace {
 using namespace std::chrono_literals;
 
 void show(const CommonOptions &common, const Project &project, const ClusterStatus &status,
-          const std::vector<Alert> &alerts, const ClusterFacts &facts)
+          const std::vector<Alert> &alerts, const ClusterFacts &facts, const std::vector<Incident> &losses)
 {
-    const std::vector<Incident> losses = lossesToAcknowledge(project, facts);
     const Protection protection =
         protectionOf({project, localEvidence(project), QDateTime::currentDateTimeUtc(), &status, alerts});
     if (common.json) {
@@ -66,8 +66,18 @@ Transports answering(const Survey &found)
     return good;
 }
 
+/// Only JSON shows the causes, so only then are the hosts' journals read, unless `evidence` has them already.
+std::vector<Incident> lossesToShow(const Session &session, const Survey &found,
+                                   std::optional<IncidentEvidence> &evidence)
+{
+    if (!evidence && session.common().json && !lossesToAcknowledge(session.project(), found.facts).empty())
+        evidence = readIncidentEvidence(session, found, shortJournalRead);
+    return lossesToAcknowledge(session.project(), found.facts, evidence.value_or(IncidentEvidence()));
+}
+
 /// What was found, to people or to a script. Returns the exit code that it stands for.
-int tellFound(const Session &session, const Survey &found, std::optional<std::vector<Alert>> &alerts)
+int tellFound(const Session &session, const Survey &found, const std::vector<Incident> &losses,
+              std::optional<std::vector<Alert>> &alerts)
 {
     const CommonOptions &common = session.common();
     for (const Error &error : found.failures)
@@ -80,7 +90,7 @@ int tellFound(const Session &session, const Survey &found, std::optional<std::ve
     const ClusterStatus status = clusterStatus(session.project(), found.facts);
     alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
                       alerts ? &*alerts : nullptr);
-    show(common, session.project(), status, *alerts, found.facts);
+    show(common, session.project(), status, *alerts, found.facts, losses);
     return !answered ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
 }
 
@@ -102,6 +112,7 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
     std::optional<std::vector<Alert>> alerts;
     ClusterFacts checked; // --watch repeats the health checks once a minute
     QDeadlineTimer nextCheck;
+    std::optional<IncidentEvidence> evidence;
     while (true) {
         const bool checks = nextCheck.hasExpired();
         Result<Survey> found = checks ? session->checkHealth(known) : session->look(known, suspectsNetwork(alerts));
@@ -109,13 +120,14 @@ int runStatus(const CommonOptions &common, const StatusOptions &options)
             return options.watch ? Success : report(found.error());
         if (checks) {
             checked = found->facts;
+            evidence.reset();
             nextCheck.setRemainingTime(1min);
         }
         for (HostFacts &facts : found->facts)
             facts.health = checked.value(facts.host).health;
         if (options.watch && stdoutIsTerminal() && !common.json)
             clearScreen();
-        const int code = tellFound(*session, *found, alerts);
+        const int code = tellFound(*session, *found, lossesToShow(*session, *found, evidence), alerts);
         if (!options.watch)
             return code;
         if (common.json)

@@ -60,9 +60,11 @@ QJsonArray lossesJson(const QJsonArray &history, const QString &cluster, const C
     return all;
 }
 
-std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts)
+std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts,
+                                          const IncidentEvidence &evidence)
 {
-    const std::vector<Incident> incidents = incidentsOf({project.cluster, facts, patroniHistoryOf(facts), {}, {}});
+    const std::vector<Incident> incidents =
+        incidentsOf({project.cluster, facts, patroniHistoryOf(facts), evidence.marks, evidence.operations});
     if (std::ranges::none_of(incidents, &Incident::hasLost))
         return {};
     return unacknowledgedLosses(incidents, ClusterJournal::of(project.id).read(QDateTime::currentDateTimeUtc()));
@@ -71,11 +73,13 @@ std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterF
 QString lossesText(const std::vector<Incident> &losses)
 {
     QString text;
-    for (const Incident &loss : losses)
-        text += QStringLiteral("  %1; %2\n").arg(lossHeadline(*loss.loss), lossDetail(*loss.loss));
+    for (const Incident &incident : losses) {
+        if (incident.loss && incident.loss->record.state == LossRecord::State::Unsupported)
+            text += QStringLiteral("  %1; %2\n").arg(lossHeadline(*incident.loss), lossDetail(*incident.loss));
+    }
     return text.isEmpty() ? text
                           : QStringLiteral("Lost in a failover\n%1  To hide this, run %2\n")
-                                .arg(text, taskCommand(TaskId::History, "PROJECT --acknowledge"));
+                                .arg(text, taskCommand(TaskId::Acknowledge));
 }
 
 QStringList incidentLines(const std::vector<Incident> &incidents)

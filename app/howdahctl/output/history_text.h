@@ -12,9 +12,15 @@ namespace howdah::ctl {
 /// An object for each timeline that a promotion has ended.
 [[nodiscard]] QJsonArray lossesJson(const QJsonArray &history, const QString &cluster, const ClusterFacts &facts);
 
-/// Those that this user has not acknowledged. It reads no systemd journal, so their causes are unknown.
-[[nodiscard]] std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts);
-/// For the end of `status`; empty without a loss.
+/// What the hosts have logged. Without it, an incident has no cause.
+struct IncidentEvidence {
+    JournalMarks marks;
+    std::vector<JournalEntry> operations;
+};
+
+[[nodiscard]] std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts,
+                                                        const IncidentEvidence &evidence = {});
+/// For the end of `status`: those that have no alert, because the member check is of 0.11 or earlier.
 [[nodiscard]] QString lossesText(const std::vector<Incident> &losses);
 [[nodiscard]] QStringList incidentLines(const std::vector<Incident> &incidents);
 [[nodiscard]] QJsonArray incidentsJson(const std::vector<Incident> &incidents);

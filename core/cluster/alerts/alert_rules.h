@@ -91,6 +91,7 @@ void addEtcd(const AlertSight &sight, std::vector<Alert> &found);
 void addMembers(const AlertSight &sight, std::vector<Alert> &found);
 /// Damaged pages, transaction numbers that run out, a replica that was told to stand still.
 void addData(const AlertSight &sight, std::vector<Alert> &found);
+void addLossAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Prepared and idle transactions, lock waits, the xmin horizon.
 void addTransactionAlerts(const AlertSight &sight, std::vector<Alert> &found);
 /// Replication slots that are invalidated or retain too much WAL.

@@ -51,6 +51,7 @@ const std::vector<AlertDefinition> &alertDefinitions()
         {AlertKind::CollationVersion, "collation-version"},
         {AlertKind::ReplayPaused, "replay-paused"},
         {AlertKind::DamagedData, "damaged-data", Logs},
+        {AlertKind::CommitsLost, "commits-lost"},
         {AlertKind::TransactionNumbers, "transaction-numbers"},
         {AlertKind::PreparedTransaction, "prepared-transaction"},
         {AlertKind::IdleTransaction, "idle-transaction"},

@@ -89,6 +89,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addEtcd(sight, found);
         addMembers(sight, found);
         addData(sight, found);
+        addLossAlerts(sight, found);
         addTransactionAlerts(sight, found);
         addSlotAlerts(sight, found);
         addProtectionAlerts(sight, found);

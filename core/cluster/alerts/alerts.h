@@ -44,6 +44,7 @@ enum class AlertKind {
     CollationVersion,
     ReplayPaused,
     DamagedData,
+    CommitsLost,
     TransactionNumbers,
     PreparedTransaction,
     IdleTransaction,

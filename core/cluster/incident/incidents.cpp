@@ -26,6 +26,17 @@ bool overlaps(const Incident &incident, qint64 from, qint64 to)
            && incident.from.toMSecsSinceEpoch() <= to + sameIncident;
 }
 
+Incident undatedFailover(const FailoverLoss &loss, int timeline)
+{
+    return {.kind = Incident::Kind::Failover,
+            .from = loss.transactions.back().committed,
+            .to = {},
+            .isEstimate = true,
+            .host = loss.member,
+            .timeline = timeline,
+            .loss = loss};
+}
+
 void addTimelineEnds(const IncidentSources &sources, std::vector<Incident> &incidents)
 {
     TimelineEnd previous;
@@ -41,14 +52,15 @@ void addTimelineEnds(const IncidentSources &sources, std::vector<Incident> &inci
         else if (end.when.isValid())
             incidents.push_back(promotionIncident(end, previous, loss, sources.marks));
         else if (hasLost) // Patroni has lost the times of its history with the data of etcd
-            incidents.push_back({.kind = Incident::Kind::Failover,
-                                 .from = loss->transactions.back().committed,
-                                 .to = {},
-                                 .isEstimate = true,
-                                 .host = loss->member,
-                                 .timeline = end.timeline,
-                                 .loss = loss});
+            incidents.push_back(undatedFailover(*loss, end.timeline));
         previous = end;
+    }
+    for (const FailoverLoss &loss : openLosses(sources.cluster, sources.facts)) { // a major upgrade clears the history
+        const auto isListed = [&](const Incident &known) {
+            return known.loss && known.loss->record.id == loss.record.id;
+        };
+        if (std::ranges::none_of(incidents, isListed))
+            incidents.push_back(undatedFailover(loss, loss.record.timeline));
     }
 }
 
@@ -174,9 +186,13 @@ std::vector<Incident> unacknowledgedLosses(const std::vector<Incident> &incident
 {
     std::vector<Incident> losses;
     std::ranges::copy_if(incidents, std::back_inserter(losses), [&](const Incident &incident) {
-        return incident.hasLost() && std::ranges::none_of(journal, [&](const JournalEntry &entry) {
-                   return entry.kind == JournalEntry::Kind::Acknowledged && entry.what == incident.lossKey();
-               });
+        if (!incident.loss || !incident.hasLost())
+            return false;
+        if (incident.loss->record.state != LossRecord::State::Unsupported)
+            return incident.loss->record.state == LossRecord::State::Open;
+        return std::ranges::none_of(journal, [&](const JournalEntry &entry) {
+            return entry.kind == JournalEntry::Kind::Acknowledged && entry.what == incident.lossKey();
+        });
     });
     return losses;
 }

@@ -40,7 +40,7 @@ struct IncidentSources {
 /// Oldest first. Pure.
 [[nodiscard]] std::vector<Incident> incidentsOf(const IncidentSources &sources);
 
-/// The incidents with lost transactions that `journal` does not record as acknowledged.
+/// The incidents with lost transactions that nobody has acknowledged. `journal` counts only for LossRecord::State::Unsupported.
 [[nodiscard]] std::vector<Incident> unacknowledgedLosses(const std::vector<Incident> &incidents,
                                                          const std::vector<JournalEntry> &journal);
 [[nodiscard]] JournalEntry acknowledgmentOf(const Incident &incident, const QDateTime &now);

@@ -7,6 +7,7 @@
 #include <QCoreApplication>
 #include <QJsonArray>
 #include <QJsonDocument>
+#include <QRegularExpression>
 
 #include <algorithm>
 
@@ -26,13 +27,20 @@ QStringList reportedTables(const QJsonValue &value)
     return names;
 }
 
+QJsonDocument memberCheckFile(const HostFacts &host, const QString &path)
+{
+    return QJsonDocument::fromJson(host.file(path).content.value_or(Secret()).reveal());
+}
+
 QJsonArray lossReports(const MemberCheckNames &names, const HostFacts &host)
 {
-    const auto json = [&](const QString &path) {
-        return QJsonDocument::fromJson(host.file(path).content.value_or(Secret()).reveal());
-    };
-    const QJsonDocument complete = json(names.lossesFile());
-    return complete.isArray() ? complete.array() : json(names.stateFile()).object().value(u"losses").toArray();
+    const QJsonDocument complete = memberCheckFile(host, names.lossesFile());
+    return complete.isArray() ? complete.array() : memberCheckFile(host, names.stateFile())[u"losses"].toArray();
+}
+
+QJsonValue reportedRecords(const MemberCheckNames &names, const HostFacts &host)
+{
+    return memberCheckFile(host, names.stateFile())[u"loss_records"];
 }
 
 FailoverLoss reportedLoss(const QString &member, const QJsonValue &report)
@@ -47,6 +55,21 @@ FailoverLoss reportedLoss(const QString &member, const QJsonValue &report)
     if (loss.count < 0 || (loss.count > 0) == loss.transactions.empty())
         return {member, QStringLiteral("incomplete")};
     return loss;
+}
+
+/// The ID becomes a part of a file name, and a host is not trusted.
+std::optional<FailoverLoss> recordedLoss(const QJsonValue &record)
+{
+    using enum LossRecord::State;
+    static const QRegularExpression validId(QStringLiteral(R"(\A[0-9]{1,20}-[0-9]{1,10}-[0-9]{1,20}\z)"));
+    FailoverLoss loss = reportedLoss(printable(record[u"member"].toString().left(200)), record);
+    const QString state = record[u"state"].toString();
+    loss.record = {state == u"acknowledged"  ? Acknowledged
+                   : state == u"unconfirmed" ? Unconfirmed
+                                             : Open,
+                   record[u"id"].toString(), record[u"timeline"].toInt(), record[u"fork"].toInteger(),
+                   QDateTime::fromSecsSinceEpoch(std::clamp(record[u"at"].toInteger(), 0LL, 1LL << 36), Qt::UTC)};
+    return loss.count > 0 && validId.match(loss.record.id).hasMatch() ? std::optional(loss) : std::nullopt;
 }
 
 int newestListedTimeline(const ClusterFacts &facts)
@@ -80,22 +103,57 @@ QString whyLossIsUnknown(const FailoverLoss &loss)
 
 } // namespace
 
+bool keepsLossRecords(const QString &cluster, const HostFacts &member)
+{
+    return reportedRecords({cluster}, member).isArray();
+}
+
+std::vector<FailoverLoss> recordedLosses(const QString &cluster, const ClusterFacts &facts)
+{
+    QMap<QString, FailoverLoss> byId;
+    for (const HostFacts &host : facts) {
+        for (const QJsonValue record : reportedRecords({cluster}, host).toArray()) {
+            const std::optional<FailoverLoss> loss = recordedLoss(record);
+            if (loss && (!byId.contains(loss->record.id) || loss->record.state != LossRecord::State::Open))
+                byId.insert(loss->record.id, *loss);
+        }
+    }
+    std::vector<FailoverLoss> losses(byId.cbegin(), byId.cend());
+    std::ranges::stable_sort(losses, {}, [](const FailoverLoss &loss) { return loss.record.created; });
+    return losses;
+}
+
+std::vector<FailoverLoss> openLosses(const QString &cluster, const ClusterFacts &facts)
+{
+    std::vector<FailoverLoss> losses = recordedLosses(cluster, facts);
+    std::erase_if(losses, [](const FailoverLoss &loss) { return loss.record.state != LossRecord::State::Open; });
+    return losses;
+}
+
 std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluster, const ClusterFacts &facts)
 {
     if (!end.isPromotion())
         return std::nullopt;
+    FailoverLoss recorded{.unknown = QStringLiteral("no-report")};
+    for (const FailoverLoss &loss : recordedLosses(cluster, facts)) {
+        if (loss.record.timeline == end.timeline && loss.record.fork == end.position)
+            recorded = loss;
+    }
     for (const auto &[member, host] : facts.asKeyValueRange()) {
         for (const QJsonValue report : lossReports({cluster}, host)) {
             if (report[u"timeline"].toInt() != end.timeline || report[u"fork"].toInteger() != end.position)
                 continue;
             FailoverLoss loss = reportedLoss(member, report);
+            loss.record = recorded.record;
+            if (!keepsLossRecords(cluster, host) && loss.record.id.isEmpty())
+                loss.record.state = LossRecord::State::Unsupported;
             const int next = end.next > 0 ? end.next : newestListedTimeline(facts);
             if (loss.unknown.isEmpty() && loss.count == 0 && next != end.timeline + 1)
                 loss.unknown = next > end.timeline ? QStringLiteral("skipped-timeline") : QStringLiteral("no-report");
             return loss;
         }
     }
-    return FailoverLoss{.unknown = QStringLiteral("no-report")};
+    return recorded;
 }
 
 FailoverLoss latestLossOf(const QString &member, int timeline, const QString &cluster, const ClusterFacts &facts)
@@ -108,6 +166,9 @@ FailoverLoss latestLossOf(const QString &member, int timeline, const QString &cl
 
 QString lossHeadline(const FailoverLoss &loss)
 {
+    if (loss.record.state == LossRecord::State::Unconfirmed)
+        return LossWords::tr("no confirmed commit was lost; transactions that were still waiting for a standby: %1")
+            .arg(loss.count);
     return !loss.unknown.isEmpty() ? LossWords::tr("it is unknown whether transactions were lost")
            : loss.count > 0        ? LossWords::tr("transactions lost: %1").arg(loss.count)
            : loss.crashed          ? LossWords::tr("no flushed commit was lost")
@@ -139,6 +200,7 @@ QJsonObject toJson(const FailoverLoss &loss)
     return {{"former_leader", loss.member.isEmpty() ? QJsonValue() : loss.member},
             {"lost", isKnown ? loss.count : QJsonValue()},
             {"unknown_because", isKnown ? QJsonValue() : loss.unknown},
+            {"unconfirmed", loss.record.state == LossRecord::State::Unconfirmed},
             {"transactions", transactions}};
 }
 

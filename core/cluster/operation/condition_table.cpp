@@ -53,7 +53,7 @@ ConditionRow conditionRow(AlertKind kind)
     case Balancer: case OutOfRotation: case PoolerDown: case PoolerWaiting: case PoolerPaused: case PoolerClients:
     case VirtualIpMissing: case VirtualIpDuplicate: case KeepalivedDown: case CommitsStalled: case MemberCheck:
     case ConsumerDisconnected: case ScheduledSwitchover: case SiteUnconfirmed: case SiteDetached: case SiteSwitch:
-    case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag:
+    case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag: case CommitsLost:
         break;
         // clang-format on
     }
@@ -84,7 +84,7 @@ std::optional<OperationClass> operationClassOf(QStringView name)
         {OperationClass::Harmless,
          {"backup", "restore-point", "vacuum", "verify", "recover-table", "copies", "release-slots",
           "cancel-switchover", "cancel-restart", "upgrade-check", "upgrade-rehearsal", "migrate-check", "migrate-start",
-          "migrate-cutover"}}};
+          "migrate-cutover", "acknowledge"}}};
     const auto found = std::ranges::find_if(classes, [&](const auto &row) { return row.second.contains(name); });
     return found == classes.end() ? std::nullopt : std::optional(found->first);
 }

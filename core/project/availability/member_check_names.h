@@ -24,6 +24,10 @@ struct MemberCheckNames {
     [[nodiscard]] QString stateDirectory() const { return QStringLiteral("/run/member_check_") + cluster; }
     [[nodiscard]] QString stateFile() const { return stateDirectory() + QStringLiteral("/state.json"); }
     [[nodiscard]] QString lossesFile() const { return stateDirectory() + QStringLiteral("/losses.json"); }
+    [[nodiscard]] QString acknowledgmentRequest(const QString &loss) const
+    {
+        return stateDirectory() + QStringLiteral("/acknowledge-") + loss;
+    }
     [[nodiscard]] QString settingsFile() const { return QStringLiteral("/etc/member_check_%1.conf").arg(cluster); }
 };
 

@@ -18,7 +18,9 @@ StatusVerdict statusVerdict(const Project &project, ClusterSession &session, con
     StatusVerdict verdict{!status.leader.isEmpty(),
                           alertsOf({project, status, found.facts, found.failures, QDateTime::currentDateTimeUtc()}),
                           status, found.facts};
-    std::erase_if(verdict.problems, [](const Alert &alert) { return alert.level != AlertLevel::Problem; });
+    std::erase_if(verdict.problems, [](const Alert &alert) {
+        return alert.level != AlertLevel::Problem || alert.kind == AlertKind::CommitsLost;
+    });
     return verdict;
 }
 

@@ -5,7 +5,7 @@
 
 namespace howdah {
 
-/// The problems that `status` reports at one moment.
+/// The problems that `status` reports at one moment, except for lost commits, which say nothing about the present state.
 struct StatusVerdict {
     bool hasLeader = false;
     std::vector<Alert> problems{};

@@ -23,8 +23,8 @@ namespace {
 
 std::optional<Error> drillHealthRefusal(const Snapshot &snapshot, const ClusterStatus &status)
 {
-    const std::vector<Alert> alerts =
-        alertsOf({snapshot.project, status, snapshot.facts, snapshot.failures, snapshot.when});
+    std::vector<Alert> alerts = alertsOf({snapshot.project, status, snapshot.facts, snapshot.failures, snapshot.when});
+    std::erase_if(alerts, [](const Alert &alert) { return alert.kind == AlertKind::CommitsLost; });
     if (isHealthy(status, alerts))
         return std::nullopt;
     Error error = refusal("cluster-unhealthy",

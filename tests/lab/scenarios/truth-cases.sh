@@ -41,9 +41,23 @@ case_data-disk-fails() {
     run start "$primary" patroni --yes
 }
 
+# Another user, whose computer has no event history.
+as_colleague() { XDG_DATA_HOME=$work/colleague "$@"; }
+# PYTHON: a condition on the JSON of status, and its exit code in `code`
+status_is() {
+    local code=0
+    ctl status -o json >"$work/status.json" || code=$?
+    json "(lambda code: $1)($code) or sys.exit(str([$code, j['alerts'], j['unacknowledged_losses']]))" <"$work/status.json"
+}
+status_has_loss() { status_is "code == 1 and not j['healthy'] and [a['kind'] for a in j['alerts'] if a['level'] == 'problem'] == ['commits-lost']"; }
+# MEMBER VALUE
+loss_metric_is() { as_root "$1" grep "^howdah_member_commits_lost{.*} $2\$" "/run/member_check_$cluster/metrics.prom"; }
+
 case_lost-commits() {
     local old=$primary others insert='insert into doomed values (1) returning txid_current();' lost
     mapfile -t others < <(printf '%s\n' "${members[@]}" | grep -vx "$primary")
+    edit "p.setdefault('patroni', {})['synchronous_mode'] = 'off'"
+    deploy asynchronous
     sql "drop table if exists doomed; create table doomed (n int); $insert" >/dev/null
     for member in "${others[@]}"; do await 30 "$member has the first row" superuser "$member" app 'select 1 / count(*) from doomed'; done
     cut_off "$primary" "${others[@]}" s3 lb1
@@ -59,9 +73,28 @@ case_lost-commits() {
     [[ $(sql 'select count(*) from doomed') == 1 ]] || die "a reported transaction has survived"
     ctl history | tail -n 2
 
-    await 120 "the cluster is healthy" healthy
+    await 120 "the loss is the only problem" status_has_loss
+    status_is "[loss['cause'] != 'unknown' and loss['lost'] >= 100 for loss in j['unacknowledged_losses']] == [True]" || die "the loss lacks its cause"
+    as_colleague status_has_loss || die "a colleague does not see the loss"
+    refuses "the Nagios check" 2 CRITICAL ctl status --nagios
+    await 30 "the leader exports the loss" loss_metric_is "$primary" '[1-9][0-9]*'
+
+    # The loss holds back no operation, and outlasts another change of leader.
+    deploy unacknowledged
     run switchover --yes
     await 90 "a switchover has lost nothing" last_loss_is "loss['lost'] == 0 and loss['former_leader'] == '$primary'"
+    await 120 "the loss is still the only problem" status_has_loss
+
+    # A member misses the acknowledgment, and reboots. If possible, it is the one that has the report.
+    local absent=$old
+    [[ $(leader) != "$old" ]] || absent=$primary
+    "$lab" kill "$absent" 2>/dev/null
+    as_colleague run history --acknowledge
+    status_is "j['unacknowledged_losses'] == [] and 'commits-lost' not in [a['kind'] for a in j['alerts']]" || die "the acknowledgment is not shared"
+    "$lab" start "$absent" >/dev/null 2>&1
+    await 60 "$absent has read the acknowledgment" loss_metric_is "$absent" 0
+    await 180 "status exits with 0" healthy
+    as_colleague await 60 "it does for the colleague too" healthy
 
     # Without etcd, Patroni restarts the leader as a standby at once, and rewinds it later.
     primary=$(leader)
@@ -71,4 +104,6 @@ case_lost-commits() {
     writes_resume
     "$lab" heal --all >/dev/null 2>&1
     await 180 "the report has the commit of an isolated leader" last_loss_is "$lost in [t['xid'] for t in loss['transactions']]"
+    await 120 "the new loss is a new problem" status_has_loss
+    run history --acknowledge
 }

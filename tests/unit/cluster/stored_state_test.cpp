@@ -102,8 +102,11 @@ void expectStoredLosses(const std::vector<FailoverLoss> &losses, const QJsonArra
 {
     const auto json = [](const QJsonValue &member, const QJsonValue &lost, const QJsonValue &unknown,
                          const QJsonArray &listed = {}) {
-        return QJsonObject{
-            {"former_leader", member}, {"lost", lost}, {"unknown_because", unknown}, {"transactions", listed}};
+        return QJsonObject{{"former_leader", member},
+                           {"lost", lost},
+                           {"unknown_because", unknown},
+                           {"unconfirmed", false},
+                           {"transactions", listed}};
     };
     const QJsonArray expected{json("pg1", 3, {}, transactions), json("pg1", 0, {}),
                               json("pg1", {}, "space"),         json("pg1", {}, "rewound"),

@@ -442,7 +442,7 @@ TEST_F(PromisedOutput, OfLosses)
                        [2, 8192, "no recovery target specified"]])");
     const QJsonValue losses = ask(0, {"history", "--losses"});
     expectPromised("loss-timelines.txt", {losses[0], losses[1]},
-                   {"former_leader", "lost", "unknown_because", "transactions"});
+                   {"former_leader", "lost", "unknown_because", "unconfirmed", "transactions"});
     EXPECT_EQ(losses[0]["fork_lsn"].toString(), "0/1000");
 }
 

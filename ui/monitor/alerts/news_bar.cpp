@@ -66,10 +66,14 @@ void NewsBar::refresh(bool bannerHasFailover)
 void NewsBar::dismiss()
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    for (const Incident &loss : losses_)
-        monitor_.log().add(acknowledgmentOf(loss, now));
+    for (const Incident &incident : losses_) {
+        if (incident.loss && incident.loss->record.state == LossRecord::State::Unsupported)
+            monitor_.log().add(acknowledgmentOf(incident, now));
+    }
     dismissed_.insert(monitor_.project().id, now);
     refresh(bannerHasFailover_);
+    if (!losses_.empty())
+        Q_EMIT acknowledgmentRequested();
 }
 
 } // namespace howdah::ui

@@ -23,6 +23,7 @@ public:
 
 Q_SIGNALS:
     void eventsRequested();
+    void acknowledgmentRequested(); ///< of the losses that the cluster has recorded
 
 private:
     [[nodiscard]] std::vector<Incident> unseenIncidents() const;

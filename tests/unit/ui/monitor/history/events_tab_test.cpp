@@ -1,5 +1,6 @@
 #include "core/project/availability/member_check_names.h"
 #include "tests/unit/ui/monitor/monitor_fixture.h"
+#include "ui/monitor/alerts/acknowledge_dialog.h"
 #include "ui/monitor/alerts/news_bar.h"
 #include "ui/monitor/history/events_tab.h"
 #include "ui/monitor/history/logs_tab.h"
@@ -40,7 +41,7 @@ TEST_F(Monitor, OpensWithTheIncidentsSinceItWasLastOpen)
     EXPECT_FALSE(news->isVisible());
 }
 
-TEST_F(Monitor, ALossStaysUntilItIsAcknowledgedAndTheClusterIsHealthy)
+TEST_F(Monitor, ALossThatAnEarlierMemberCheckReportsIsAcknowledgedLocally)
 {
     sample_.host("pg2").files[MemberCheckNames{sample_.project.cluster}.lossesFile()].content = Secret(QByteArray(
         R"([{"timeline": 6, "fork": 35769803776, "lost": 1, "transactions": [{"xid": 7, "time": "2026-01-01T00:00:00Z"}]}])"));
@@ -53,6 +54,21 @@ TEST_F(Monitor, ALossStaysUntilItIsAcknowledgedAndTheClusterIsHealthy)
     ASSERT_TRUE(news->isVisible());
     button(news, "Acknowledge")->click();
     EXPECT_FALSE(news->isVisible());
+}
+
+TEST_F(Monitor, ARecordedLossIsAProblemThatOnlyTheClusterCanAcknowledge)
+{
+    sample_.host("pg2").files[MemberCheckNames{sample_.project.cluster}.stateFile()].content = Secret(QByteArray(
+        R"({"loss_records": [{"id": "9-6-35769803776", "state": "open", "member": "pg2", "timeline": 6, )"
+        R"("fork": 35769803776, "lost": 1, "transactions": [{"xid": 7, "time": "2026-01-01T00:00:00Z"}]}]})"));
+    show();
+    EXPECT_EQ(name(workspace_->monitor.alerts().at(0).kind), "commits-lost");
+    EXPECT_NE(button(&page_, "Acknowledge loss…"), nullptr);
+    auto *news = page_.findChild<ui::NewsBar *>();
+    ASSERT_TRUE(news->isVisible());
+    button(news, "Acknowledge")->click();
+    EXPECT_NE(page_.findChild<ui::AcknowledgeDialog *>(), nullptr);
+    EXPECT_TRUE(news->isVisible());
 }
 
 } // namespace
