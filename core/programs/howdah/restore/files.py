@@ -7,6 +7,7 @@ import signal
 import subprocess
 import sys
 import time
+from contextlib import suppress
 from typing import Any, Dict, List, Optional
 
 from howdah.process import Stop, output_of, run, write_synced
@@ -98,6 +99,15 @@ def prepare_copy(backed_up: Dict[str, Dict[str, str]]) -> Dict[str, str]:
     return parts
 
 
+def remove_invalid_standby_names() -> None:
+    """Patroni 4.0 writes this value when it bootstraps with strict quorum commit, so the first backup can have it. No server starts with it."""
+    line = b"synchronous_standby_names = 'ANY None (*)'\n"
+    with suppress(FileNotFoundError), open(MEMBER.copy + "/postgresql.conf", "rb") as file:
+        text = file.read()
+        if line in text:
+            write_synced(file.name, text.replace(line, b""))
+
+
 def restore_files(backup: Backup, target: List[str], meter: Optional[FileMeter] = None) -> bytes:
     """Returns postgresql.auto.conf as pgBackRest wrote it."""
     backed_up = manifest_links(manifest_of(backup))
@@ -122,6 +132,7 @@ def restore_files(backup: Backup, target: List[str], meter: Optional[FileMeter] 
             shutil.move(MEMBER.copy + "/pg_wal/" + name, parts["pg_wal"])
         link_part("pg_wal", parts["pg_wal"])
     refuse_shared_parts()
+    remove_invalid_standby_names()
     # A copy that is started by hand must not archive into the cluster's repository.
     with open(MEMBER.copy + "/postgresql.auto.conf", "rb") as file:
         auto_conf = file.read()
