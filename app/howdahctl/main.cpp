@@ -341,8 +341,8 @@ int main(int argc, char **argv)
     CLI::App *create = app.add_subcommand("new", "Create a project file from a template");
     arguments.text(create, "file", newFile, "Project file to write", projectKind)->required();
     QString preset;
-    arguments.text(create, "--failover-preset", preset, "Failover timing (default: normal; none: Patroni's defaults)")
-        ->check(CLI::IsMember({"fast", "normal", "patient", "none"}));
+    arguments.text(create, "--failover-preset", preset, "Failover timing (default: auto; none: Patroni's defaults)")
+        ->check(CLI::IsMember({"auto", "fast", "normal", "patient", "none"}));
     create->callback([&] { code = runNew(newFile, preset); });
 
     app.add_subcommand("schema", "Print the JSON Schema of project files, for editors and validators")->callback([] {

@@ -107,6 +107,10 @@ Adoption adoptionOf(const AdoptionWish &wish, const std::vector<FoundHost> &host
     takeServer(*primary, adoption);
     takeAccess(*primary, hosts, adoption);
     takePatroni(*primary, hosts, adoption);
+    if (adoption.project.patroni.synchronousMode == SynchronousMode::On)
+        adoption.notes << AdoptText::tr(
+            "Commits will wait for one replica, if there is one. To block commits without a replica, set "
+            "patroni.synchronous_mode to strict; to replicate asynchronously, set it to off.");
     addAdoptionNotes(*primary, hosts, adoption);
     for (const Finding &finding : validate(project)) {
         if (finding.rule == QLatin1String(backupUnansweredRule)

@@ -68,9 +68,8 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
                               .arg(project.etcdUnit())
                               .arg(project.etcd.clientPort)
                               .arg(project.etcd.peerPort);
-    adoption.notes << AdoptText::tr(
-        "A leader whose server or disk hangs for 40 s will be stopped, and a replica promoted. "
-        "To prevent this, set patroni.self_fencing to false.");
+    adoption.notes << AdoptText::tr("A leader whose server or disk hangs will be stopped, and a replica promoted. "
+                                    "To prevent this, set patroni.self_fencing to false.");
     const FoundPatroni &old = primary.server.patroni;
     if (old.unit.isEmpty())
         return;
@@ -83,21 +82,24 @@ void takePatroni(const FoundHost &primary, const std::vector<FoundHost> &hosts, 
                     AdoptText::tr("If Howdah deployed that cluster, open its project. Otherwise, "
                                   "choose another name: howdahctl adopt --cluster NAME.")));
     takeMembers(old, hosts, adoption);
-    const SynchronousMode waited = project.patroni.synchronousMode; // also where that was set past Patroni
-    applyPreset(FailoverPreset::None, project.patroni);             // for the keys that its configuration omits
+    applyPreset(FailoverPreset::None, project.patroni); // for the keys that its configuration omits
     project.patroni = liveSettings(project.patroni, old.config);
-    project.patroni.synchronousMode = std::max(waited, project.patroni.synchronousMode);
-    adoption.notes << AdoptText::tr(
-                          "PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not "
-                          "resume it. Its members are moved one at a time, the leader first. Timing settings, "
-                          "failsafe mode, synchronous mode and tags are carried over. Callbacks and all other settings "
-                          "in %2 are not.")
-                          .arg(old.unit, old.file)
-                   << AdoptText::tr("Load balancers and monitoring tools that query Patroni must use port %1 with TLS. "
-                                    "To have your HAProxy switch automatically, add a second line for each member "
-                                    "beforehand: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none")
-                          .arg(project.patroni.restPort)
-                          .arg(project.postgres.port);
+    const bool waitsForStandby = !primary.server.settings.value(QStringLiteral("synchronous_standby_names")).isEmpty();
+    if (project.patroni.synchronousMode == SynchronousMode::Off
+        && (waitsForStandby || !old.config.contains(u"synchronous_mode")))
+        project.patroni.synchronousMode = SynchronousMode::On;
+    adoption.notes
+        << AdoptText::tr(
+               "PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not "
+               "resume it. Its members are moved one at a time, the leader first. Timing settings, "
+               "failsafe mode, a stated synchronous mode and tags are carried over. Callbacks and all other settings "
+               "in %2 are not.")
+               .arg(old.unit, old.file)
+        << AdoptText::tr("Load balancers and monitoring tools that query Patroni must use port %1 with TLS. "
+                         "To have your HAProxy switch automatically, add a second line for each member "
+                         "beforehand: server NAME-new ADDRESS:%2 check port %1 check-ssl verify none")
+               .arg(project.patroni.restPort)
+               .arg(project.postgres.port);
 }
 
 } // namespace howdah

@@ -90,12 +90,6 @@ void takeParameters(const FoundHost &primary, Adoption &adoption)
         adoption.notes << AdoptText::tr("Settings are preserved, except for paths, certificates and the following "
                                         "settings that the cluster requires: %1.")
                               .arg(changes.join(QStringLiteral(", ")));
-    if (!server.settings.value(QStringLiteral("synchronous_standby_names")).isEmpty()) {
-        project.patroni.synchronousMode = SynchronousMode::On;
-        adoption.notes << AdoptText::tr(
-            "Commits will wait for one synchronous standby chosen by Patroni, and will not wait if no standby is "
-            "available. To block commits in that case, set patroni.synchronous_mode to strict.");
-    }
 }
 
 } // namespace

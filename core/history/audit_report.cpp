@@ -1,6 +1,7 @@
 #include "core/history/audit_report.h"
 
 #include "core/base/redactor.h"
+#include "core/base/text_only.h"
 #include "core/cluster/alerts/alerts.h"
 #include "core/history/audit_sections.h"
 #include "core/project/availability/expected_failover.h"
@@ -26,7 +27,7 @@ namespace {
 
 QString replicationText(const PatroniSettings &patroni)
 {
-    if (patroni.quorumCommit || patroni.synchronousNodeCount.value_or(1) > 1)
+    if (patroni.quorumCommit == QuorumCommit::On || patroni.synchronousNodeCount.value_or(1) > 1)
         return replicationModeText(patroni);
     switch (patroni.synchronousMode) {
     case SynchronousMode::On: return HistoryText::tr("synchronous while a replica is available");
@@ -80,7 +81,7 @@ ReportSection alertSection(const std::vector<Alert> &alerts)
                           {HistoryText::tr("Level"), HistoryText::tr("What"), HistoryText::tr("What to do")},
                           HistoryText::tr("No alerts.")};
     for (const Alert &alert : alerts)
-        section.rows << QStringList{levelText(alert.level), alert.what, alert.next};
+        section.rows << QStringList{levelText(alert.level), alert.what, textOnly(alert.next)};
     return section;
 }
 

@@ -180,15 +180,26 @@ void takeSynchronous(const ValueReader &reader, Gathered &gathered)
     const auto strict = QStringLiteral("synchronous_mode_strict");
     const auto count = QStringLiteral("synchronous_node_count");
     const bool isOne = reader.accept(count, {QStringLiteral("1")});
-    if (!isQuorum && !reader.flag(mode).value_or(false)) {
+    PatroniSettings &patroni = gathered.project.patroni;
+    if (const std::optional<bool> isOn = isQuorum ? true : reader.flag(mode); isOn != true) {
         reader.acceptFlag(strict, false);
+        if (isOn)
+            patroni.synchronousMode = SynchronousMode::Off;
         return;
     }
-    PatroniSettings &patroni = gathered.project.patroni;
     patroni.synchronousMode = reader.flag(strict).value_or(false) ? SynchronousMode::Strict : SynchronousMode::On;
-    patroni.quorumCommit = isQuorum;
+    patroni.quorumCommit = isQuorum ? QuorumCommit::On : QuorumCommit::Off;
     if (!isOne)
         takeOptionalNumber(reader, count, patroni.synchronousNodeCount);
+}
+
+void takeTiming(const ValueReader &reader, const QString &prefix, PatroniSettings &patroni)
+{
+    if (reader.peek(prefix + QLatin1String("ttl")) || reader.peek(prefix + QLatin1String("retry_timeout")))
+        patroni.hasAutomaticTiming = false;
+    reader.number(prefix + QLatin1String("ttl"), patroni.ttl);
+    reader.number(prefix + QLatin1String("loop_wait"), patroni.loopWait);
+    reader.number(prefix + QLatin1String("retry_timeout"), patroni.retryTimeout);
 }
 
 void takeOptionalNumber(const ValueReader &reader, const QString &key, std::optional<int> &into)

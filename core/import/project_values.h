@@ -32,7 +32,9 @@ void takeOwners(const std::vector<ValueReader> &users, Gathered &gathered);
 /// Takes the hosts' own addresses out of the networks of clients: they are let in without being named.
 void forgetOwnAddresses(Project &project);
 
-/// Reads synchronous_mode and its related keys as Patroni does.
+/// Reads ttl, loop_wait and retry_timeout, whose keys have that prefix.
+void takeTiming(const ValueReader &reader, const QString &prefix, PatroniSettings &patroni);
+/// Reads synchronous_mode and its related keys as Patroni does. If the mode is omitted, the project keeps its default.
 void takeSynchronous(const ValueReader &reader, Gathered &gathered);
 /// `into` is unchanged if the source does not set the key.
 void takeOptionalNumber(const ValueReader &reader, const QString &key, std::optional<int> &into);

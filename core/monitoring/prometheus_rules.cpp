@@ -2,6 +2,7 @@
 
 #include "core/cluster/alerts/alerts.h"
 #include "core/monitoring/prometheus_template.h"
+#include "core/project/availability/effective_patroni.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/calendar.h"
@@ -154,14 +155,13 @@ QString writtenMounts(const Project &project)
 
 std::vector<RuleFields> synchronousRule(const Project &project)
 {
-    if (project.patroni.synchronousMode == SynchronousMode::Off)
+    if (effectivePatroni(project).synchronousMode == SynchronousMode::Off)
         return {};
     const bool isStrict = project.patroni.synchronousMode == SynchronousMode::Strict;
     const RuleFields fields{
-        {QStringLiteral("wait"), isStrict ? QStringLiteral("50s") : QStringLiteral("5m")},
-        {QStringLiteral("severity"), name(isStrict ? AlertLevel::Problem : AlertLevel::Warning)},
-        {QStringLiteral("effect"), isStrict ? QStringLiteral("In strict synchronous mode, all commits are blocked.")
-                                            : QStringLiteral("Automatic failover is not possible.")}};
+        {QStringLiteral("effect"),
+         isStrict ? QStringLiteral("In strict synchronous mode, all commits are blocked.")
+                  : QStringLiteral("New commits exist only on the leader, and automatic failover is not possible.")}};
     return {fields};
 }
 

@@ -138,6 +138,8 @@ struct Tablespace {
 };
 
 enum class SynchronousMode { Off, On, Strict };
+/// Automatic: if every member's Patroni supports it.
+enum class QuorumCommit { Automatic, Off, On };
 
 /// Where PostgreSQL waits for clients.
 enum class Listen {
@@ -198,22 +200,25 @@ struct ForeignPatroni {
 /// Unmanaged: a deployment leaves the running cluster's value as it is.
 enum class FailsafeMode { Unmanaged, Off, On };
 
+/// effectivePatroni() gives the values that a deployment configures.
 struct PatroniSettings {
     int restPort = 8008;
     int ttl = 30;                          ///< seconds; ≥ 20
     int loopWait = 5;                      ///< seconds; loopWait + 2·retryTimeout ≤ ttl
     int retryTimeout = 10;                 ///< seconds
     qint64 maximumLagOnFailover = 1048576; ///< bytes
-    SynchronousMode synchronousMode = SynchronousMode::Off;
+    SynchronousMode synchronousMode = SynchronousMode::On;
     WatchdogMode watchdog = WatchdogMode::Automatic; ///< restarts the host of a leader whose Patroni hangs
     ForeignPatroni foreign{};
     /// Seconds that a crashed leader may take to restart before a failover. Absent: unmanaged; Patroni's default is 300.
     std::optional<int> primaryStartTimeout = 25;
     FailsafeMode failsafeMode = FailsafeMode::On;
-    bool quorumCommit = false; ///< with synchronousMode: any replicas may confirm a commit
+    QuorumCommit quorumCommit = QuorumCommit::Automatic; ///< with synchronousMode: any replicas may confirm a commit
     std::optional<int>
         synchronousNodeCount{}; ///< replicas that confirm a commit. Absent: unmanaged; Patroni's default is 1
     bool selfFencing = true;    ///< the member check fences a leader that hangs
+    /// The failover preset "auto". It has no effect once a value of that preset is changed.
+    bool hasAutomaticTiming = true;
     bool operator==(const PatroniSettings &) const = default;
 };
 

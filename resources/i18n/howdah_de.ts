@@ -1187,10 +1187,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Einstellungen bleiben erhalten, mit Ausnahme von Pfaden, Zertifikaten und den folgenden Einstellungen, die der Cluster benötigt: %1.</translation>
     </message>
     <message>
-        <source>Commits will wait for one synchronous standby chosen by Patroni, and will not wait if no standby is available. To block commits in that case, set patroni.synchronous_mode to strict.</source>
-        <translation>Commits warten künftig auf einen von Patroni gewählten synchronen Standby; ist kein Standby verfügbar, warten sie nicht. Um Commits in diesem Fall zu blockieren, setzen Sie patroni.synchronous_mode auf strict.</translation>
-    </message>
-    <message>
         <source>rule %1 in pg_hba.conf reads database or user names from a file</source>
         <translation>Regel %1 in pg_hba.conf liest Datenbank- oder Benutzernamen aus einer Datei</translation>
     </message>
@@ -1367,10 +1363,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Monitoring entfernen</translation>
     </message>
     <message>
-        <source>PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not resume it. Its members are moved one at a time, the leader first. Timing settings, failsafe mode, synchronous mode and tags are carried over. Callbacks and all other settings in %2 are not.</source>
-        <translation>PostgreSQL wird derzeit von %1 verwaltet. Die Übernahme pausiert diesen Patroni-Cluster; setzen Sie ihn nicht fort. Seine Mitglieder werden nacheinander überführt, der Leader zuerst. Zeiteinstellungen, Failsafe-Modus, synchroner Modus und Tags werden übernommen, Callbacks und alle anderen Einstellungen in %2 dagegen nicht.</translation>
-    </message>
-    <message>
         <source>Remove the virtual IP address</source>
         <translation>Virtuelle IP-Adresse entfernen</translation>
     </message>
@@ -1387,8 +1379,20 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Vor der Bereitstellung: %1</translation>
     </message>
     <message>
-        <source>A leader whose server or disk hangs for 40 s will be stopped, and a replica promoted. To prevent this, set patroni.self_fencing to false.</source>
-        <translation>Ein Leader, dessen Server oder Festplatte 40 s lang hängt, wird gestoppt, und ein Replikat wird befördert. Um das zu verhindern, setzen Sie patroni.self_fencing auf false.</translation>
+        <source>Commits will wait for one replica, if there is one. To block commits without a replica, set patroni.synchronous_mode to strict; to replicate asynchronously, set it to off.</source>
+        <translation>Commits werden auf ein Replikat warten, sofern es eines gibt. Um Commits ohne Replikat zu blockieren, setzen Sie patroni.synchronous_mode auf strict; für asynchrone Replikation setzen Sie es auf off.</translation>
+    </message>
+    <message>
+        <source>Patroni on %1 has keys that apply to one role, which are not carried over: %2. Every member gets the primary’s current parameters and access rules; add what a replica needs to the project.</source>
+        <translation>Patroni auf %1 hat Schlüssel, die nur für eine Rolle gelten und nicht übernommen werden: %2. Jedes Mitglied erhält die aktuellen Parameter und Zugriffsregeln des Primärservers; ergänzen Sie im Projekt, was ein Replikat benötigt.</translation>
+    </message>
+    <message>
+        <source>A leader whose server or disk hangs will be stopped, and a replica promoted. To prevent this, set patroni.self_fencing to false.</source>
+        <translation>Ein Leader, dessen Server oder Festplatte hängt, wird gestoppt, und ein Replikat wird befördert. Um das zu verhindern, setzen Sie patroni.self_fencing auf false.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is currently managed by %1. The adoption pauses that Patroni cluster; do not resume it. Its members are moved one at a time, the leader first. Timing settings, failsafe mode, a stated synchronous mode and tags are carried over. Callbacks and all other settings in %2 are not.</source>
+        <translation>PostgreSQL wird derzeit von %1 verwaltet. Die Übernahme pausiert diesen Patroni-Cluster; setzen Sie ihn nicht fort. Seine Mitglieder werden einzeln umgestellt, der Leader zuerst. Zeiteinstellungen, Failsafe-Modus, ein angegebener synchroner Modus und Tags werden übernommen, Callbacks und alle anderen Einstellungen in %2 nicht.</translation>
     </message>
 </context>
 <context>
@@ -3644,6 +3648,66 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>%1 lacks WAL of the former leader, and cannot read the backup repository</source>
         <translation>%1 fehlt WAL des früheren Leaders, und das Backup-Repository ist von dort nicht lesbar</translation>
+    </message>
+    <message>
+        <source>The leader %1 has no synchronous standby.</source>
+        <translation>Der Leader %1 hat keinen synchronen Standby.</translation>
+    </message>
+    <message>
+        <source>in strict mode, commits are blocked</source>
+        <translation>im strikten Modus sind Commits blockiert</translation>
+    </message>
+    <message>
+        <source>new commits exist only on the leader, so no replica would be promoted if it failed</source>
+        <translation>neue Commits gibt es nur auf dem Leader, daher würde bei seinem Ausfall kein Replikat befördert</translation>
+    </message>
+    <message>
+        <source>Start or repair a replica that is not tagged nosync.</source>
+        <translation>Starten oder reparieren Sie ein Replikat ohne das Tag nosync.</translation>
+    </message>
+    <message>
+        <source>Wait until %1 for Patroni to choose one.</source>
+        <translation>Warten Sie bis %1, damit Patroni einen auswählen kann.</translation>
+    </message>
+    <message>
+        <source>this host is the only member; if it is down, clients cannot write until it is back</source>
+        <translation>dieser Host ist das einzige Mitglied; ist er ausgefallen, können Clients bis zu seiner Rückkehr nicht schreiben</translation>
+    </message>
+    <message>
+        <source>this host is the leader; if it is down, clients cannot write, and no replica can be promoted (%1)</source>
+        <translation>dieser Host ist der Leader; ist er ausgefallen, können Clients nicht schreiben, und kein Replikat kann befördert werden (%1)</translation>
+    </message>
+    <message>
+        <source>The failover from %1 has lost transactions: %2.</source>
+        <translation>Beim Failover von %1 gingen Transaktionen verloren: %2.</translation>
+    </message>
+    <message>
+        <source>Repeat the transactions or accept their loss, and then acknowledge it.</source>
+        <translation>Wiederholen Sie die Transaktionen oder akzeptieren Sie ihren Verlust, und bestätigen Sie ihn dann.</translation>
+    </message>
+    <message>
+        <source>in synchronous mode, Patroni promotes no member that may lack an acknowledged commit, and waits for %1</source>
+        <translation>im synchronen Modus befördert Patroni kein Mitglied, dem ein bestätigter Commit fehlen kann, und wartet auf %1</translation>
+    </message>
+    <message>
+        <source> or </source>
+        <translation> oder </translation>
+    </message>
+    <message>
+        <source>Bring %1 back online; only if that is impossible, fail over and lose the commits that the new leader lacks.</source>
+        <translation>Bringen Sie %1 wieder online; nur wenn das unmöglich ist, führen Sie ein Failover aus und verlieren die Commits, die dem neuen Leader fehlen.</translation>
+    </message>
+    <message>
+        <source>A failover can promote a replica that lags by any amount.</source>
+        <translation>Ein Failover kann ein Replikat mit beliebig großem Rückstand befördern.</translation>
+    </message>
+    <message>
+        <source>synchronous mode is off, and maximum_lag_on_failover has no limit</source>
+        <translation>der synchrone Modus ist aus, und maximum_lag_on_failover hat keine Grenze</translation>
+    </message>
+    <message>
+        <source>Deploy the project, which sets both.</source>
+        <translation>Stellen Sie das Projekt bereit; das setzt beides.</translation>
     </message>
 </context>
 <context>
@@ -6584,6 +6648,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Mount the same network file system at that path on every PostgreSQL host, or choose another repository. Then deploy again.</source>
         <translation>Hängen Sie auf jedem PostgreSQL-Host dasselbe Netzwerkdateisystem unter diesem Pfad ein oder wählen Sie ein anderes Repository. Stellen Sie dann erneut bereit.</translation>
     </message>
+    <message>
+        <source>The leader has not changed. Check the replica with %3, or choose another candidate. If it is a cascading replica, remove its tag replicatefrom, and reload its Patroni.</source>
+        <translation>Der Leader hat sich nicht geändert. Prüfen Sie das Replikat mit %3, oder wählen Sie einen anderen Kandidaten. Ist es ein kaskadierendes Replikat, entfernen Sie sein Tag replicatefrom und laden Sie sein Patroni neu.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Difference</name>
@@ -6865,8 +6933,12 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>%1, strikt</translation>
     </message>
     <message>
-        <source>Recent commits can be lost: with synchronous_commit = %1, they do not wait for the synchronous standby.</source>
-        <translation>Die letzten Commits können verloren gehen: Mit synchronous_commit = %1 warten sie nicht auf den synchronen Standby.</translation>
+        <source>Recent commits can be lost: with synchronous_commit off or local, they do not wait for the synchronous standby.</source>
+        <translation>Die letzten Commits können verloren gehen: Mit synchronous_commit off oder local warten sie nicht auf den synchronen Standby.</translation>
+    </message>
+    <message>
+        <source>Automatic</source>
+        <translation>Automatisch</translation>
     </message>
 </context>
 <context>
@@ -7205,6 +7277,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>no flushed commit was lost</source>
         <translation>kein geschriebener Commit ging verloren</translation>
+    </message>
+    <message>
+        <source>no confirmed commit was lost; transactions that were still waiting for a standby: %1</source>
+        <translation>kein bestätigter Commit ging verloren; Transaktionen, die noch auf einen Standby warteten: %1</translation>
     </message>
 </context>
 <context>
@@ -10249,10 +10325,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Das wiederhergestellte Datenverzeichnis wird auf %1 neben dem aktuellen abgelegt. Sonst wird nichts geändert.</translation>
     </message>
     <message>
-        <source>Writes are blocked until a replica is available, because synchronous mode is strict.</source>
-        <translation>Schreibzugriffe sind blockiert, bis ein Replikat verfügbar ist, weil der synchrone Modus strikt ist.</translation>
-    </message>
-    <message>
         <source>The current data directories are renamed and kept on the members until you remove them.</source>
         <translation>Die aktuellen Datenverzeichnisse werden umbenannt und auf den Mitgliedern aufbewahrt, bis Sie sie entfernen.</translation>
     </message>
@@ -11233,10 +11305,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>War %1 vor einem Failover der Leader, werden die Commits verworfen, die nur dieses Mitglied hat.</translation>
     </message>
     <message>
-        <source>Writes stop for about 2 to %1 s, or longer under heavy load</source>
-        <translation>Schreibzugriffe stoppen für etwa 2 bis %1 s, unter hoher Last länger</translation>
-    </message>
-    <message>
         <source>Restore the last working settings on %1</source>
         <translation>Letzte funktionierende Einstellungen auf %1 wiederherstellen</translation>
     </message>
@@ -11317,24 +11385,40 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Beheben Sie dies mit dem Werkzeug, das den Cluster bereitgestellt hat.</translation>
     </message>
     <message>
-        <source>%1 cannot be promoted: it is tagged nofailover</source>
-        <translation>%1 kann nicht befördert werden: Es hat das Tag nofailover</translation>
-    </message>
-    <message>
-        <source>choose another replica, or remove the tag and deploy</source>
-        <translation>wählen Sie ein anderes Replikat, oder entfernen Sie das Tag und stellen Sie den Cluster bereit</translation>
-    </message>
-    <message>
-        <source>%1 cannot be promoted: it is not a synchronous standby</source>
-        <translation>%1 kann nicht befördert werden: Es ist kein synchroner Standby</translation>
-    </message>
-    <message>
-        <source>specify a member whose role is sync standby</source>
-        <translation>geben Sie ein Mitglied an, das synchroner Standby ist</translation>
-    </message>
-    <message>
         <source>%1 is waiting for WAL from the backup repository, which it cannot read. The failover ends that wait, and the commits in that WAL are lost. If the repository can be brought back soon, wait for it.</source>
         <translation>%1 wartet auf WAL aus dem Backup-Repository, das von dort nicht lesbar ist. Das Failover beendet das Warten, und die Commits in diesem WAL gehen verloren. Wenn das Repository bald wieder verfügbar ist, warten Sie darauf.</translation>
+    </message>
+    <message>
+        <source>Writes are blocked until a replica is available, because synchronous mode is strict. To accept writes sooner, run %1 once there is a leader; the next deployment makes the mode strict again.</source>
+        <translation>Schreibzugriffe sind blockiert, bis ein Replikat verfügbar ist, weil der synchrone Modus strikt ist. Um früher zu schreiben, führen Sie %1 aus, sobald es einen Leader gibt; die nächste Bereitstellung macht den Modus wieder strikt.</translation>
+    </message>
+    <message>
+        <source>Howdah does not try these role-specific keys first: %1.</source>
+        <translation>Howdah erprobt diese rollenspezifischen Schlüssel nicht vorab: %1.</translation>
+    </message>
+    <message>
+        <source>choose another replica</source>
+        <translation>wählen Sie ein anderes Replikat</translation>
+    </message>
+    <message>
+        <source>Writes stop for a few seconds, or longer under heavy load</source>
+        <translation>Schreibzugriffe sind einige Sekunden unterbrochen, unter hoher Last länger</translation>
+    </message>
+    <message>
+        <source>Around the switchover, commits wait for every replica, so that %1 has all of them.</source>
+        <translation>Um das Switchover herum warten Commits auf jedes Replikat, damit %1 sie alle hat.</translation>
+    </message>
+    <message>
+        <source>Wait for PostgreSQL on %1</source>
+        <translation>Auf PostgreSQL auf %1 warten</translation>
+    </message>
+    <message>
+        <source>the other members must be able to compare their data with it</source>
+        <translation>die anderen Mitglieder müssen ihre Daten damit vergleichen können</translation>
+    </message>
+    <message>
+        <source>in synchronous mode, the election needs this member</source>
+        <translation>im synchronen Modus braucht die Wahl dieses Mitglied</translation>
     </message>
 </context>
 <context>
@@ -14574,10 +14658,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Ein abgestürzter Leader hat %1 s statt 300 s Zeit für die Wiederherstellung. Danach wird ein Replikat befördert, wobei bei asynchroner Replikation Commits verloren gehen können.</translation>
     </message>
     <message>
-        <source>A leader whose server or disk hangs for 40 s, as during a long snapshot, is stopped. Then a replica is promoted, which can lose commits if replication is asynchronous.</source>
-        <translation>Ein Leader, dessen Server oder Festplatte 40 s lang hängt, etwa bei einem langen Snapshot, wird gestoppt. Danach wird ein Replikat befördert, wobei bei asynchroner Replikation Commits verloren gehen können.</translation>
-    </message>
-    <message>
         <source>Every Sunday, a member downloads and restores a backup to test it. That takes disk space and I/O.</source>
         <translation>Jeden Sonntag lädt ein Mitglied ein Backup herunter und stellt es zum Test wieder her. Das kostet Speicherplatz und I/O.</translation>
     </message>
@@ -14630,8 +14710,72 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>jeden von Hand gesetzten Wert, der einen neuen Standardwert hat</translation>
     </message>
     <message>
-        <source>No Patroni responds, so these values cannot be read. The changelog lists the settings; write your values into the project.</source>
-        <translation>Kein Patroni antwortet, daher können diese Werte nicht gelesen werden. Das Changelog nennt die Einstellungen; tragen Sie Ihre Werte in das Projekt ein.</translation>
+        <source>Watch for the new leader</source>
+        <translation>Auf den neuen Leader achten</translation>
+    </message>
+    <message>
+        <source>start the unit %1, which tells HAProxy of the new leader at once</source>
+        <translation>die Unit %1 starten, die HAProxy den neuen Leader sofort mitteilt</translation>
+    </message>
+    <message>
+        <source>Stop watching for the new leader</source>
+        <translation>Nicht mehr auf den neuen Leader achten</translation>
+    </message>
+    <message>
+        <source>wait until the unit %1 has ended</source>
+        <translation>warten, bis die Unit %1 beendet ist</translation>
+    </message>
+    <message>
+        <source>neither tries nor changes these keys of Patroni&apos;s dynamic configuration, which override the project&apos;s parameters and access rules with Patroni 5: %1</source>
+        <translation>erprobt und ändert diese Schlüssel der dynamischen Konfiguration von Patroni nicht, die mit Patroni 5 Vorrang vor den Parametern und Zugriffsregeln des Projekts haben: %1</translation>
+    </message>
+    <message>
+        <source>move their values into the project, and remove the keys with pc edit-config on a member</source>
+        <translation>übernehmen Sie ihre Werte in das Projekt und entfernen Sie die Schlüssel mit pc edit-config auf einem Mitglied</translation>
+    </message>
+    <message>
+        <source>A leader that crashes is replaced by a synchronous standby, instead of being restarted.</source>
+        <translation>Ein abgestürzter Leader wird durch einen synchronen Standby ersetzt, statt neu gestartet zu werden.</translation>
+    </message>
+    <message>
+        <source>A leader that is silent or hangs for 15 s can be replaced, without the loss of a commit. HAProxy is reloaded, so its open sessions are closed an hour later.</source>
+        <translation>Ein Leader, der 15 s lang nicht antwortet oder hängt, kann ohne Verlust eines Commits ersetzt werden. HAProxy wird neu geladen, daher werden seine offenen Sitzungen eine Stunde später geschlossen.</translation>
+    </message>
+    <message>
+        <source>Each commit waits for a replica, so that a failover loses none. Commits take one round trip longer, and pause if all replicas hang.</source>
+        <translation>Jeder Commit wartet auf ein Replikat, damit ein Failover keinen verliert. Commits dauern einen Netzwerkumlauf länger und stocken, wenn alle Replikate hängen.</translation>
+    </message>
+    <message>
+        <source>Any replica may confirm a commit. With three members, a failover then requires both replicas.</source>
+        <translation>Jedes Replikat darf einen Commit bestätigen. Bei drei Mitgliedern erfordert ein Failover dann beide Replikate.</translation>
+    </message>
+    <message>
+        <source>A leader whose server or disk hangs, as during a long snapshot, is stopped. Then a replica is promoted, which can lose commits if replication is asynchronous.</source>
+        <translation>Ein Leader, dessen Server oder Festplatte hängt, etwa bei einem langen Snapshot, wird gestoppt. Danach wird ein Replikat befördert, wobei bei asynchroner Replikation Commits verloren gehen können.</translation>
+    </message>
+    <message>
+        <source>No Patroni responds, so these values cannot be read.</source>
+        <translation>Kein Patroni antwortet, daher können diese Werte nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL is not running on %1, so its values of ALTER SYSTEM cannot be read.</source>
+        <translation>PostgreSQL läuft nicht auf %1, daher können die dortigen Werte von ALTER SYSTEM nicht gelesen werden.</translation>
+    </message>
+    <message>
+        <source>The changelog lists the settings; write your values into the project.</source>
+        <translation>Das Änderungsprotokoll nennt die Einstellungen; tragen Sie Ihre Werte in das Projekt ein.</translation>
+    </message>
+    <message>
+        <source>measure the round trip to the other members</source>
+        <translation>die Umlaufzeit zu den anderen Mitgliedern messen</translation>
+    </message>
+    <message>
+        <source>uses synchronous replication, so each commit on %1 can wait %2 ms for the round trip to %3</source>
+        <translation>verwendet synchrone Replikation, daher kann jeder Commit auf %1 für den Umlauf zu %3 %2 ms warten</translation>
+    </message>
+    <message>
+        <source>if that is too slow, give a distant member the tags nosync and nofailover, or set patroni.synchronous_mode to off, with which a failover can lose commits</source>
+        <translation>ist das zu langsam, geben Sie einem entfernten Mitglied die Tags nosync und nofailover, oder setzen Sie patroni.synchronous_mode auf off, womit ein Failover Commits verlieren kann</translation>
     </message>
 </context>
 <context>
@@ -16320,6 +16464,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>the deployment gives up %1</source>
         <translation>die Bereitstellung gibt %1 auf</translation>
+    </message>
+    <message>
+        <source>%1 %2 is newer than version %3, the latest that this release of Howdah knows</source>
+        <translation>%1 %2 ist neuer als Version %3, die neueste, die diese Version von Howdah kennt</translation>
+    </message>
+    <message>
+        <source>upgrade Howdah, or try this version on a test cluster first</source>
+        <translation>aktualisieren Sie Howdah, oder erproben Sie diese Version zuerst auf einem Testcluster</translation>
     </message>
 </context>
 <context>
@@ -19224,6 +19376,14 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <source>Save a kit</source>
         <translation>Paket speichern</translation>
     </message>
+    <message>
+        <source>Acknowledge loss</source>
+        <translation>Verlust bestätigen</translation>
+    </message>
+    <message>
+        <source>Acknowledgment of lost transactions</source>
+        <translation>Bestätigung verlorener Transaktionen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Tls</name>
@@ -19446,10 +19606,6 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <translation>sein Zustand ist „%1“</translation>
     </message>
     <message>
-        <source>tagged nofailover</source>
-        <translation>hat das Tag nofailover</translation>
-    </message>
-    <message>
         <source>it is not a synchronous standby</source>
         <translation>es ist kein synchroner Standby</translation>
     </message>
@@ -19564,6 +19720,30 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Patroni does not list it</source>
         <translation>Patroni führt es nicht auf</translation>
+    </message>
+    <message>
+        <source>Writes stay blocked until it has a replica, because synchronous mode is strict.</source>
+        <translation>Schreibzugriffe bleiben blockiert, bis es ein Replikat hat, weil der synchrone Modus strikt ist.</translation>
+    </message>
+    <message>
+        <source>its Patroni does not respond</source>
+        <translation>sein Patroni antwortet nicht</translation>
+    </message>
+    <message>
+        <source>it is tagged nofailover</source>
+        <translation>es hat das Tag nofailover</translation>
+    </message>
+    <message>
+        <source>it cannot use the required watchdog</source>
+        <translation>es kann den erforderlichen Watchdog nicht verwenden</translation>
+    </message>
+    <message>
+        <source>it is tagged nosync</source>
+        <translation>es hat das Tag nosync</translation>
+    </message>
+    <message>
+        <source>with quorum commit, too few other standbys can confirm that it has every commit</source>
+        <translation>bei Quorum-Commit können zu wenige andere Standbys bestätigen, dass es jeden Commit hat</translation>
     </message>
 </context>
 <context>
@@ -23769,6 +23949,86 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The project now keeps these values of the cluster: %1</source>
         <translation>Das Projekt behält jetzt diese Werte des Clusters: %1</translation>
     </message>
+    <message>
+        <source>the member check on %1 has not stored the acknowledgment in etcd</source>
+        <translation>die Mitgliedsprüfung auf %1 hat die Bestätigung nicht in etcd gespeichert</translation>
+    </message>
+    <message>
+        <source>Check etcd with %1. The member check keeps trying.</source>
+        <translation>Prüfen Sie etcd mit %1. Die Mitgliedsprüfung versucht es weiter.</translation>
+    </message>
+    <message>
+        <source>Acknowledge the loss on timeline %1</source>
+        <translation>Den Verlust auf Timeline %1 bestätigen</translation>
+    </message>
+    <message>
+        <source>etcd has the acknowledgment</source>
+        <translation>etcd hat die Bestätigung</translation>
+    </message>
+    <message>
+        <source>cluster %1 has no loss to acknowledge</source>
+        <translation>Cluster %1 hat keinen Verlust, der zu bestätigen ist</translation>
+    </message>
+    <message>
+        <source>cannot store the acknowledgment: no member check of %1 is running</source>
+        <translation>die Bestätigung kann nicht gespeichert werden: Keine Mitgliedsprüfung von %1 läuft</translation>
+    </message>
+    <message>
+        <source>Start the member checks with %1, and try again.</source>
+        <translation>Starten Sie die Mitgliedsprüfungen mit %1 und versuchen Sie es erneut.</translation>
+    </message>
+    <message>
+        <source>Store the acknowledgment</source>
+        <translation>Die Bestätigung speichern</translation>
+    </message>
+    <message>
+        <source>Acknowledge lost transactions</source>
+        <translation>Verlorene Transaktionen bestätigen</translation>
+    </message>
+    <message>
+        <source>Timeline %1: %2; %3.</source>
+        <translation>Timeline %1: %2; %3.</translation>
+    </message>
+    <message>
+        <source>The alert ends for all users and in Prometheus. No transaction is recovered.</source>
+        <translation>Der Alarm endet für alle Benutzer und in Prometheus. Keine Transaktion wird wiederhergestellt.</translation>
+    </message>
+    <message>
+        <source>losses acknowledged: %1</source>
+        <translation>bestätigte Verluste: %1</translation>
+    </message>
+    <message>
+        <source>%1 is a synchronous standby</source>
+        <translation>%1 ist ein synchroner Standby</translation>
+    </message>
+    <message>
+        <source>Patroni has not made %1 a synchronous standby, so it cannot be promoted</source>
+        <translation>Patroni hat %1 nicht zum synchronen Standby gemacht, daher kann es nicht befördert werden</translation>
+    </message>
+    <message>
+        <source>Check with %1 that it streams, or choose another replica.</source>
+        <translation>Prüfen Sie mit %1, ob es streamt, oder wählen Sie ein anderes Replikat.</translation>
+    </message>
+    <message>
+        <source>Make %1 a synchronous standby</source>
+        <translation>%1 zum synchronen Standby machen</translation>
+    </message>
+    <message>
+        <source>Restore synchronous_node_count</source>
+        <translation>synchronous_node_count zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Two members remain in strict synchronous mode, so writes stop whenever either is down. To avoid that, set patroni.synchronous_mode to on and deploy.</source>
+        <translation>Zwei Mitglieder bleiben im strikten synchronen Modus, daher stoppen Schreibzugriffe, sobald eines ausfällt. Um das zu vermeiden, setzen Sie patroni.synchronous_mode auf on und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 accepts connections</source>
+        <translation>PostgreSQL auf %1 nimmt Verbindungen an</translation>
+    </message>
+    <message>
+        <source>PostgreSQL on %1 did not start</source>
+        <translation>PostgreSQL auf %1 ist nicht gestartet</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -24433,14 +24693,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Setzen Sie patroni.synchronous_mode auf on oder fügen Sie einen dritten PostgreSQL-Host hinzu.</translation>
     </message>
     <message>
-        <source>synchronous mode with one PostgreSQL host: there is no replica to act as synchronous standby</source>
-        <translation>synchroner Modus mit einem PostgreSQL-Host: es gibt kein Replikat, das als synchroner Standby dienen kann</translation>
-    </message>
-    <message>
-        <source>Add PostgreSQL hosts, or set patroni.synchronous_mode to off.</source>
-        <translation>Fügen Sie PostgreSQL-Hosts hinzu oder setzen Sie patroni.synchronous_mode auf off.</translation>
-    </message>
-    <message>
         <source>invalid maximum replication lag: %1 bytes</source>
         <translation>ungültiger maximaler Replikationsrückstand: %1 Bytes</translation>
     </message>
@@ -24999,10 +25251,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>ttl is %1 seconds: if the leader&apos;s host fails, the cluster has no leader for up to %2 h %3 min</source>
         <translation>ttl beträgt %1 Sekunden: Wenn der Host des Leaders ausfällt, hat der Cluster bis zu %2 h %3 min keinen Leader</translation>
-    </message>
-    <message>
-        <source>Specify ttl in seconds, not milliseconds; the default is 30.</source>
-        <translation>Geben Sie ttl in Sekunden an, nicht in Millisekunden; der Standardwert ist 30.</translation>
     </message>
     <message>
         <source>no client network is set, so the load balancers reject all clients except the cluster&apos;s own hosts</source>
@@ -25800,6 +26048,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Set monitoring.prometheus to true and add a receiver, list your own Prometheus in monitoring.scrapers, or set monitoring.alerting to none.</source>
         <translation>Setzen Sie monitoring.prometheus auf true und fügen Sie einen Empfänger hinzu, tragen Sie Ihren eigenen Prometheus in monitoring.scrapers ein, oder setzen Sie monitoring.alerting auf none.</translation>
     </message>
+    <message>
+        <source>Specify ttl in seconds, not milliseconds; 20 to 60 is usual.</source>
+        <translation>Geben Sie ttl in Sekunden an, nicht in Millisekunden; üblich sind 20 bis 60.</translation>
+    </message>
+    <message>
+        <source>too many members are tagged nosync: in strict mode, Patroni 5 would block every commit</source>
+        <translation>zu viele Mitglieder haben das Tag nosync: Im strikten Modus würde Patroni 5 jeden Commit blockieren</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AccessCheck</name>
@@ -25909,6 +26165,21 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Hosts</source>
         <translation>Hosts</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::AcknowledgeDialog</name>
+    <message>
+        <source>Lost transactions</source>
+        <translation>Verlorene Transaktionen</translation>
+    </message>
+    <message>
+        <source>&amp;Acknowledge</source>
+        <translation>&amp;Bestätigen</translation>
+    </message>
+    <message>
+        <source>Confirm that you know which transactions the cluster has lost.</source>
+        <translation>Bestätigen Sie, dass Sie wissen, welche Transaktionen der Cluster verloren hat.</translation>
     </message>
 </context>
 <context>
@@ -32265,6 +32536,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Support &amp;bundle…</source>
         <translation>Support-Pa&amp;ket…</translation>
     </message>
+    <message>
+        <source>Acknowledge loss…</source>
+        <translation>Verlust bestätigen…</translation>
+    </message>
+    <message>
+        <source>Acknowledge lost transactions</source>
+        <translation>Verlorene Transaktionen bestätigen</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MonitorBanner</name>
@@ -34246,10 +34525,6 @@ Nicht enthalten: %3.</translation>
         <translation>Max. Rückstand bei Failover</translation>
     </message>
     <message>
-        <source>A replica with more lag is not promoted automatically.</source>
-        <translation>Ein Replikat mit größerem Rückstand wird nicht automatisch befördert.</translation>
-    </message>
-    <message>
         <source>Change the maximum lag</source>
         <translation>Maximalen Rückstand ändern</translation>
     </message>
@@ -34506,16 +34781,8 @@ Nicht enthalten: %3.</translation>
         <translation>synchronous_node_count ändern</translation>
     </message>
     <message>
-        <source>The fastest replicas confirm a commit</source>
-        <translation>Die schnellsten Replikate bestätigen einen Commit</translation>
-    </message>
-    <message>
         <source>Quorum commit</source>
         <translation>Quorum-Commit</translation>
-    </message>
-    <message>
-        <source>In synchronous mode, with Patroni %1 or later.</source>
-        <translation>Im synchronen Modus, ab Patroni %1.</translation>
     </message>
     <message>
         <source>Change quorum commit</source>
@@ -34596,6 +34863,18 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Turning it on restarts the members.</source>
         <translation>Das Einschalten startet die Mitglieder neu.</translation>
+    </message>
+    <message>
+        <source>The fastest replicas confirm a commit. Requires Patroni %1 or later.</source>
+        <translation>Die schnellsten Replikate bestätigen einen Commit. Erfordert Patroni %1 oder neuer.</translation>
+    </message>
+    <message>
+        <source>Automatic: fast if replication is synchronous</source>
+        <translation>Automatisch: schnell bei synchroner Replikation</translation>
+    </message>
+    <message>
+        <source>A replica with more lag is not promoted automatically. In synchronous mode, 1 MiB sets no limit.</source>
+        <translation>Ein Replikat mit größerem Rückstand wird nicht automatisch befördert. Im synchronen Modus setzt 1 MiB keine Grenze.</translation>
     </message>
 </context>
 <context>

@@ -279,8 +279,8 @@ groups:
 {{#synchronous}}
   - alert: no-synchronous-standby
     expr: sum by (cluster) (howdah_postgres_synchronous_standbys{{node}} and on (cluster, host) howdah:writer{{own}}) == 0
-    for: {{wait}}
-    labels: {severity: {{severity}} }
+    for: 50s
+    labels: {severity: problem}
     annotations:
       summary: "The leader has no synchronous standby. {{effect}}"
       next_step: "Run howdahctl status, and start or repair a replica that is not tagged nosync."
@@ -294,7 +294,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: "[[ $labels.host ]] is [[ $value | humanize1024 ]]B behind the leader; maximum_lag_on_failover is [[ {{maximum_lag}}.0 | humanize1024 ]]B."
+      summary: "[[ $labels.host ]] is [[ $value | humanize1024 ]]B behind the leader; the limit is [[ {{maximum_lag}}.0 | humanize1024 ]]B."
       next_step: "Check the disks and network of the replica, and its long-running queries with howdahctl activity."
   - alert: replay-paused
     expr: max by (cluster, host) (patroni_xlog_paused{{patroni}}) == 1

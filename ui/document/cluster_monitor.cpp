@@ -41,6 +41,7 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         facts.secondBackupInfo = std::move(before->secondBackupInfo);
         facts.secondBackupFault = std::move(before->secondBackupFault);
         facts.patroniHistory = std::move(before->patroniHistory);
+        facts.patroniKeys = std::move(before->patroniKeys);
         facts.member = std::move(before->member);
         // What is in force says something only beside the configuration of that moment.
         if (facts.patroniConfig == before->patroniConfig)

@@ -135,16 +135,12 @@ void addStore(const AlertSight &sight, std::vector<Alert> &found)
 }
 
 /// Why none of the running members may be promoted; "" = one may.
-QString whyNobodyIsEligible(const ClusterStatus &status)
+QString whyNobodyIsEligible(std::vector<CandidateVerdict> verdicts, const QStringList &away)
 {
-    QStringList reasons;
-    for (const CandidateVerdict &verdict : candidateVerdicts(status, {})) {
-        if (verdict.can)
-            return {};
-        if (!notServing(status).contains(verdict.member))
-            reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
-    }
-    return reasons.join(QStringLiteral("; "));
+    if (std::ranges::any_of(verdicts, &CandidateVerdict::can))
+        return {};
+    std::erase_if(verdicts, [&](const CandidateVerdict &verdict) { return away.contains(verdict.member); });
+    return reasonsOf(verdicts);
 }
 
 struct ElectionVerdict {
@@ -217,7 +213,10 @@ ElectionVerdict electionVerdict(const AlertInput &input)
     const QString readLogs = AlertText::tr("Find the reason in Patroni’s log on the members.");
     if (away.size() == std::ssize(status.members))
         return {AlertText::tr("no member reports a running PostgreSQL"), readLogs, false, true};
-    const QString reasons = whyNobodyIsEligible(status);
+    const std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, {});
+    if (const QStringList awaited = awaitedByElection(verdicts); !awaited.isEmpty())
+        return {awaitedMembersCause(awaited), awaitedMembersAdvice(awaited), true, true};
+    const QString reasons = whyNobodyIsEligible(verdicts, away);
     if (reasons.isEmpty())
         return {AlertText::tr("no member has been promoted yet"), readLogs, false, true};
     if (const std::optional<ElectionVerdict> archive = awaitedArchive(status, away))
@@ -284,6 +283,27 @@ Alert noLeader(const AlertInput &input)
     return alert;
 }
 
+/// A new leader, and the replicas of a new cluster, need a cycle or two of Patroni.
+void addSynchronousStandby(const AlertInput &input, std::vector<Alert> &found)
+{
+    const ClusterStatus &status = input.status;
+    const SynchronousMode mode = synchronousModeInEffect(status);
+    const HostFacts &leader = hostIn(input.facts, status.leader);
+    if (mode == SynchronousMode::Off || status.members.size() < 2 || status.store.silent || !saysLeader(leader)
+        || !leader.patroniConfig || std::ranges::any_of(status.members, isSynchronous, &MemberStatus::role))
+        return;
+    Alert alert =
+        about(AlertKind::NoSynchronousStandby, AlertLevel::Problem,
+              AlertText::tr("The leader %1 has no synchronous standby.").arg(status.leader),
+              mode == SynchronousMode::Strict
+                  ? AlertText::tr("in strict mode, commits are blocked")
+                  : AlertText::tr("new commits exist only on the leader, so no replica would be promoted if it failed"),
+              AlertText::tr("Start or repair a replica that is not tagged nosync."));
+    alert.patience =
+        patienceWith(input, {}, 3 * status.patroni.loopWait, AlertText::tr("Wait until %1 for Patroni to choose one."));
+    found.push_back(alert);
+}
+
 } // namespace
 
 void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
@@ -300,6 +320,7 @@ void addLeadership(const AlertSight &sight, std::vector<Alert> &found)
                             .arg(status.leader),
                   {}, AlertText::tr("Resume automatic failover when maintenance is complete.")));
     addStore(sight, found);
+    addSynchronousStandby(sight.input, found);
     if (status.scheduled)
         found.push_back(
             about(AlertKind::ScheduledSwitchover, AlertLevel::Notice,

@@ -1,5 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
+
 #include "core/cluster/status/local_commits.h"
+#include "core/project/availability/effective_patroni.h"
 
 #include "core/base/sql_text.h"
 
@@ -118,6 +120,14 @@ void addDatabaseAlerts(const AlertSight &sight, std::vector<Alert> &found)
                                 AlertText::tr("synchronous_commit is off or local, so a failover can lose them"),
                                 AlertText::tr("Set synchronous_commit to on in postgres.parameters and deploy.")));
         found.back().subject = QStringLiteral("synchronous_commit");
+    }
+    if (const PatroniSettings &patroni = sight.input.status.patroni;
+        patroni.synchronousMode == SynchronousMode::Off && patroni.maximumLagOnFailover >= unlimitedLag) {
+        found.push_back(alertOn({}, AlertKind::UnsafeSetting, AlertLevel::Problem,
+                                AlertText::tr("A failover can promote a replica that lags by any amount."),
+                                AlertText::tr("synchronous mode is off, and maximum_lag_on_failover has no limit"),
+                                byDeploying(AlertText::tr("Deploy the project, which sets both."))));
+        found.back().subject = QStringLiteral("maximum_lag_on_failover");
     }
     if (leader != sight.input.facts.constEnd() && leader->live && leader->health)
         addHealthAlerts(sight.limits, *leader->health, found);

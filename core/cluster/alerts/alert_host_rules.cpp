@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/task_table.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/facts/host/clock_skew.h"
 
 #include <algorithm>
@@ -29,6 +30,13 @@ QString missedByClients(const AlertInput &input, const QString &host)
     if (input.status.leader == host && input.status.etcd.spare() < 0 && input.status.etcdVoters > 0)
         return AlertText::tr(
             "this host is the leader; if it is down, clients cannot write until etcd has quorum again");
+    if (const auto verdicts = candidateVerdicts(input.status, host);
+        input.status.leader == host && std::ranges::none_of(verdicts, &CandidateVerdict::can))
+        return verdicts.empty()
+                   ? AlertText::tr("this host is the only member; if it is down, clients cannot write until it is back")
+                   : AlertText::tr("this host is the leader; if it is down, clients cannot write, and no replica can "
+                                   "be promoted (%1)")
+                         .arg(reasonsOf(verdicts));
     if (input.status.leader == host)
         return AlertText::
             tr("this host is the leader; if it is down, clients cannot write until a replica is promoted, within %1 s")

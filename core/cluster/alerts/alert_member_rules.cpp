@@ -51,7 +51,7 @@ bool waitsForTheNextWrite(const ClusterFacts &facts, const MemberStatus &member,
 void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Alert> &found)
 {
     const ClusterStatus &status = sight.input.status;
-    const qint64 limit = status.patroni.maximumLagOnFailover;
+    const qint64 limit = status.lagLimit;
     const qint64 behind = member.behind().value_or(0);
     const std::optional<LivePostgres> &live = hostIn(sight.input.facts, member.name).live;
     if (behind <= limit && member.cutOff)
@@ -72,7 +72,7 @@ void addLag(const AlertSight &sight, const MemberStatus &member, std::vector<Ale
         alert.next = AlertText::tr("Check the PostgreSQL log on %1, and reinitialize the replica only if the log "
                                    "reports unavailable WAL, a failed rewind or an incorrect prev-link.")
                          .arg(member.name);
-    } else if (member.lag.value_or(behind) > limit) {
+    } else if (member.lag.value_or(behind) > status.patroni.maximumLagOnFailover) {
         alert.next = AlertText::tr("Check its disks, network and long-running queries; a replica that lags by more "
                                    "than %1 is not a failover candidate.")
                          .arg(bytesText(limit));

@@ -39,7 +39,8 @@ QString successorWithSpace(const AlertInput &input, const QString &full)
         return {};
     for (const CandidateVerdict &verdict : candidateVerdicts(input.status, full)) {
         const auto member = std::ranges::find(members, verdict.member, &MemberStatus::name);
-        if (member != members.end() && member->state.acceptsConnections() && !member->noFailover
+        if (member != members.end() && member->state.acceptsConnections()
+            && !isBarred(*member, input.status, Promotion::Election)
             && fullDataDisk(input.project, hostIn(input.facts, member->name)).isEmpty())
             return member->name;
     }

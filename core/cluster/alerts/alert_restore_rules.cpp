@@ -1,6 +1,7 @@
 #include "core/cluster/alerts/alert_rules.h"
 
 #include "core/base/task_table.h"
+#include "core/cluster/status/promotion_rule.h"
 
 #include <algorithm>
 
@@ -54,7 +55,7 @@ void addForeignTimeline(const ClusterStatus &status, const ArchiveCheck &archive
         if (member.name == status.leader)
             timeline = std::max(timeline, member.timeline);
         else
-            hasCandidate = hasCandidate || (member.replayBehind && !member.noFailover);
+            hasCandidate = hasCandidate || (member.replayBehind && !isBarred(member, status, Promotion::Switchover));
     }
     if (archive.newestTimeline <= timeline)
         return;

@@ -1,17 +1,16 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/cluster/status/promotion_rule.h"
+
 #include <algorithm>
 
 namespace howdah {
 
 bool noCandidateHasWatchdog(const ClusterStatus &status)
 {
-    const auto couldLead = [](const MemberStatus &member) {
-        return member.state.acceptsConnections() && !member.noFailover && !member.watchdogFailed;
-    };
-    return std::any_of(status.members.begin(), status.members.end(),
-                       [](const MemberStatus &member) { return member.watchdogFailed && !member.noFailover; })
-           && std::none_of(status.members.begin(), status.members.end(), couldLead);
+    const std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, {});
+    return std::ranges::count(verdicts, PromotionObstacle::Watchdog, &CandidateVerdict::obstacle) > 0
+           && std::ranges::none_of(verdicts, &CandidateVerdict::can);
 }
 
 Advice watchdogRemedy(const ClusterStatus &status)

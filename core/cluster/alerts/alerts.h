@@ -106,6 +106,7 @@ enum class AlertKind {
     WalCommand,
     LoginFails,
     SlotMissing,
+    NoSynchronousStandby,
     BackupFailed,
     DatabaseMissing,
     ConsumerDisconnected,

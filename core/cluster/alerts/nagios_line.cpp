@@ -137,7 +137,7 @@ QString performanceData(const AlertInput &input, const AlertLimits &limits)
     if (status.etcdVoters > 0)
         add("etcd_members", status.etcdHealthy,
             QStringLiteral(";%1:;%2:;0;%1").arg(status.etcdVoters).arg(status.etcdVoters / 2 + 1));
-    add("lag", worst.lag, QStringLiteral("B;%1;;0").arg(status.patroni.maximumLagOnFailover));
+    add("lag", worst.lag, QStringLiteral("B;%1;;0").arg(status.lagLimit));
     add("disk", worst.diskPercent,
         QLatin1Char('%')
             + QStringLiteral(";%1;%2;0;100").arg(limits.diskWarningPercent).arg(limits.diskProblemPercent));

@@ -1,7 +1,5 @@
 #include "core/cluster/alerts/what_if.h"
 
-#include "core/base/amount.h"
-#include "core/facts/member/member_comparison.h"
 #include "core/project/availability/expected_failover.h"
 
 #include <QCoreApplication>
@@ -15,81 +13,6 @@ namespace {
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::WhatIf)
 };
-
-int newestTimeline(const ClusterStatus &status)
-{
-    int newest = 0;
-    for (const MemberStatus &member : status.members)
-        newest = std::max(newest, member.timeline);
-    return newest;
-}
-
-/// Patroni lists the difference of two positions that were published at different times, which is up to a whole segment after
-/// a WAL switch. An election uses the replica's current position, which the leader reports.
-std::optional<qint64> electionLag(const MemberStatus &member)
-{
-    return member.lag && member.receiveBehind ? std::min(*member.lag, *member.receiveBehind) : member.lag;
-}
-
-CandidateVerdict verdictOf(const MemberStatus &member, const ClusterStatus &status)
-{
-    const std::optional<qint64> lag = electionLag(member);
-    CandidateVerdict verdict{member.name, false, {}, lag};
-    if (!member.isListed()) {
-        verdict.reason = Words::tr("Patroni does not list it");
-        return verdict;
-    }
-    if (!member.state.acceptsConnections()) {
-        verdict.reason = Words::tr("its state is \"%1\"").arg(member.state);
-        return verdict;
-    }
-    if (member.ahead || member.takesWrites) {
-        verdict.lossBytes.reset();
-        verdict.reason = Words::tr("it has diverged and lacks the leader’s later commits");
-        return verdict;
-    }
-    if (member.noFailover) {
-        verdict.reason = Words::tr("tagged nofailover");
-        return verdict;
-    }
-    // One that streams follows the leader, even where Patroni still names the timeline of before.
-    const int newest = newestTimeline(status);
-    if (member.timeline != 0 && member.timeline < newest && !member.state.isStreaming()) {
-        verdict.lossBytes.reset();
-        verdict.reason =
-            Words::tr("it is on timeline %1 and lacks the commits on timeline %2").arg(member.timeline).arg(newest);
-        return verdict;
-    }
-    const bool synchronous = isSynchronous(member.role);
-    if (synchronousModeInEffect(status) != SynchronousMode::Off && !synchronous) {
-        verdict.reason = Words::tr("it is not a synchronous standby");
-        return verdict;
-    }
-    if (lag && *lag > status.patroni.maximumLagOnFailover) {
-        verdict.reason = Words::tr("its replication lag (%1) exceeds maximum_lag_on_failover").arg(bytesText(*lag));
-        return verdict;
-    }
-    verdict.can = true;
-    if (synchronous && !status.localCommits.isEmpty()) {
-        verdict.reason = Words::tr("recent commits may be lost, because synchronous_commit is off or local for %1")
-                             .arg(shortList(status.localCommits));
-    } else if (member.role == MemberRole::QuorumStandby) {
-        // A commit may have been confirmed by another standby. Patroni elects the most advanced one, so they are ranked by their lag.
-        verdict.reason = Words::tr("no data is lost if it is the most advanced quorum standby");
-    } else if (synchronous) {
-        verdict.lossBytes = 0;
-        verdict.reason = Words::tr("no data is lost");
-    } else if (!lag) {
-        verdict.reason = Words::tr("the potential data loss is unknown");
-    } else {
-        // The lag is measured against what the leader last told etcd, and it has written on since.
-        const QString behind =
-            *lag > 0 ? Words::tr("%1 of unreplicated WAL and the most recent commits").arg(bytesText(*lag))
-                     : Words::tr("the most recent commits");
-        verdict.reason = Words::tr("%1 may be lost").arg(behind);
-    }
-    return verdict;
-}
 
 /// One that is not reached from here may run all the same.
 bool isBalancedWithout(const Project &project, const ClusterStatus &status, const QString &host)
@@ -105,8 +28,11 @@ bool isBalancedWithout(const Project &project, const ClusterStatus &status, cons
 /// Patroni compares positions alone, so one that is ahead of its leader is elected first. Null: there is none, or nobody is elected.
 const MemberStatus *winsByPosition(const ClusterStatus &status)
 {
-    const auto found = std::find_if(status.members.begin(), status.members.end(),
-                                    [](const MemberStatus &member) { return member.ahead && !member.noFailover; });
+    const auto found = std::ranges::find_if(status.members, [&](const MemberStatus &member) {
+        return member.ahead && !isBarred(member, status, Promotion::Election)
+               && (synchronousModeInEffect(status) == SynchronousMode::Off
+                   || status.patroni.quorumCommit == QuorumCommit::On);
+    });
     return status.paused || found == status.members.end() ? nullptr : &*found;
 }
 
@@ -130,40 +56,6 @@ QString withoutQuorum(const HostLoss &loss, const ClusterStatus &status)
                            "is restored.")
                      .arg(quorumSentence(loss));
 }
-
-} // namespace
-
-SynchronousMode synchronousModeInEffect(const ClusterStatus &status)
-{
-    const bool isStandby = (status.site && status.site->role == SiteRole::Standby)
-                           || std::ranges::count(status.members, MemberRole::StandbyLeader, &MemberStatus::role) > 0;
-    return isStandby ? SynchronousMode::Off : status.patroni.synchronousMode;
-}
-
-std::vector<CandidateVerdict> candidateVerdicts(const ClusterStatus &status, const QString &leader)
-{
-    std::vector<CandidateVerdict> candidates;
-    for (const MemberStatus &member : status.members) {
-        if (member.name != leader)
-            candidates.push_back(verdictOf(member, status));
-    }
-    std::stable_sort(candidates.begin(), candidates.end(), [](const CandidateVerdict &a, const CandidateVerdict &b) {
-        if (a.can != b.can)
-            return a.can;
-        return a.lossBytes.value_or(INT64_MAX) < b.lossBytes.value_or(INT64_MAX);
-    });
-    return candidates;
-}
-
-bool stopsWrites(const ClusterStatus &status, const QString &replica)
-{
-    return synchronousModeInEffect(status) == SynchronousMode::Strict
-           && std::none_of(status.members.begin(), status.members.end(), [&](const MemberStatus &member) {
-                  return member.name != replica && member.name != status.leader && member.state.acceptsConnections();
-              });
-}
-
-namespace {
 
 QString withoutReplica(const ClusterStatus &status, const QString &replica)
 {
@@ -208,7 +100,7 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
                                   .arg(ahead->name);
             return loss;
         }
-        if (status.paused || loss.candidates.empty() || !loss.candidates.front().can) {
+        if (status.paused || loss.candidates.empty() || !loss.candidates.front().can()) {
             loss.serviceGoesOn = false;
             loss.sentence =
                 ifDies
@@ -226,6 +118,12 @@ HostLoss ifHostDies(const Project &project, const ClusterStatus &status, const Q
                               .arg(loss.outageFrom)
                               .arg(loss.outageTo)
                               .arg(loss.candidates.front().reason);
+        if (stopsWrites(status, loss.candidates.front().member)) {
+            loss.serviceGoesOn = false;
+            loss.sentence +=
+                QLatin1Char(' ')
+                + Words::tr("Writes stay blocked until it has a replica, because synchronous mode is strict.");
+        }
         if (!isBalanced) {
             loss.serviceGoesOn = false;
             loss.sentence +=

@@ -1,6 +1,7 @@
 #include "core/cluster/config/config_drift.h"
 
 #include "core/cluster/config/setting_text.h"
+#include "core/project/availability/effective_patroni.h"
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/secret_parameters.h"
@@ -22,11 +23,11 @@ QString textOf(const QJsonValue &value)
 
 /// A number at the top level, in seconds or bytes.
 template <typename Number>
-void compareNumber(const QString &key, Number PatroniSettings::*field, const Project &project,
+void compareNumber(const QString &key, Number PatroniSettings::*field, const PatroniSettings &effective,
                    const QJsonObject &config, std::vector<DriftItem> &drift)
 {
     const QJsonValue found = config.value(key);
-    const auto wanted = static_cast<qint64>(project.patroni.*field);
+    const auto wanted = static_cast<qint64>(effective.*field);
     if (found.isUndefined() || (found.isDouble() && found.toDouble() == static_cast<double>(wanted)))
         return;
     DriftItem item{key, QString::number(wanted), textOf(found), {}, {QJsonObject{{key, wanted}}}};
@@ -65,10 +66,10 @@ void compareFailsafe(FailsafeMode wanted, FailsafeMode found, std::vector<DriftI
 
 QString modeText(const PatroniSettings &patroni)
 {
+    const bool isQuorum = patroni.quorumCommit == QuorumCommit::On;
     switch (patroni.synchronousMode) {
-    case SynchronousMode::On: return patroni.quorumCommit ? QStringLiteral("quorum") : QStringLiteral("on");
-    case SynchronousMode::Strict:
-        return patroni.quorumCommit ? QStringLiteral("quorum, strict") : QStringLiteral("strict");
+    case SynchronousMode::On: return isQuorum ? QStringLiteral("quorum") : QStringLiteral("on");
+    case SynchronousMode::Strict: return isQuorum ? QStringLiteral("quorum, strict") : QStringLiteral("strict");
     case SynchronousMode::Off: break;
     }
     return QStringLiteral("off");
@@ -81,21 +82,19 @@ void compareMode(const PatroniSettings &wanted, const PatroniSettings &found, st
     const bool isSynchronous = wanted.synchronousMode != SynchronousMode::Off;
     const auto key = QStringLiteral("synchronous_mode");
     const QJsonObject changes{
-        {key, isSynchronous && wanted.quorumCommit ? QJsonValue(QStringLiteral("quorum")) : QJsonValue(isSynchronous)},
+        {key,
+         wanted.quorumCommit == QuorumCommit::On ? QJsonValue(QStringLiteral("quorum")) : QJsonValue(isSynchronous)},
         {QStringLiteral("synchronous_mode_strict"), wanted.synchronousMode == SynchronousMode::Strict}};
-    const auto adopt = [mode = found.synchronousMode, isQuorum = found.quorumCommit](Project &into) {
-        into.patroni.quorumCommit = isQuorum;
+    const auto adopt = [mode = found.synchronousMode, quorum = found.quorumCommit](Project &into) {
+        into.patroni.quorumCommit = quorum;
         setSynchronousMode(mode, into.patroni);
     };
     drift.push_back({key, modeText(wanted), modeText(found), adopt, {changes}});
 }
 
-void compareFailover(const PatroniSettings &wanted, const QJsonObject &config, std::vector<DriftItem> &drift)
+void compareReplication(const PatroniSettings &wanted, const QJsonObject &config, std::vector<DriftItem> &drift)
 {
     const PatroniSettings live = liveSettings(wanted, config);
-    compareOptional(QStringLiteral("primary_start_timeout"), wanted.primaryStartTimeout, live.primaryStartTimeout,
-                    defaultPrimaryStartTimeout, &PatroniSettings::primaryStartTimeout, drift);
-    compareFailsafe(wanted.failsafeMode, live.failsafeMode, drift);
     compareMode(wanted, live, drift);
     if (live.synchronousMode != SynchronousMode::Off)
         compareOptional(QStringLiteral("synchronous_node_count"), wanted.synchronousNodeCount,
@@ -155,15 +154,34 @@ void compareParameters(const Project &project, const QJsonObject &config, const 
 } // namespace
 
 std::vector<DriftItem> configDrift(const Project &project, const QJsonObject &config,
-                                   const QMap<QString, QString> &deployed)
+                                   const QMap<QString, QString> &deployed, const QVersionNumber &oldestPatroni)
 {
+    const PatroniEnvironment environment{oldestPatroni, !config[u"standby_cluster"].toObject().isEmpty()};
+    const PatroniSettings effective = effectivePatroni(project, environment);
     std::vector<DriftItem> drift;
-    compareNumber(QStringLiteral("ttl"), &PatroniSettings::ttl, project, config, drift);
-    compareNumber(QStringLiteral("loop_wait"), &PatroniSettings::loopWait, project, config, drift);
-    compareNumber(QStringLiteral("retry_timeout"), &PatroniSettings::retryTimeout, project, config, drift);
-    compareNumber(QStringLiteral("maximum_lag_on_failover"), &PatroniSettings::maximumLagOnFailover, project, config,
+    compareNumber(QStringLiteral("ttl"), &PatroniSettings::ttl, effective, config, drift);
+    compareNumber(QStringLiteral("loop_wait"), &PatroniSettings::loopWait, effective, config, drift);
+    compareNumber(QStringLiteral("retry_timeout"), &PatroniSettings::retryTimeout, effective, config, drift);
+    compareOptional(QStringLiteral("primary_start_timeout"), effective.primaryStartTimeout,
+                    liveSettings(effective, config).primaryStartTimeout, defaultPrimaryStartTimeout,
+                    &PatroniSettings::primaryStartTimeout, drift);
+    compareFailsafe(effective.failsafeMode, liveSettings(effective, config).failsafeMode, drift);
+    // The other times must keep the values that they have in the cluster.
+    for (DriftItem &item : drift) {
+        if (item.adopt)
+            item.adopt = [environment, adopt = item.adopt](Project &into) {
+                fixTiming(into, environment);
+                adopt(into);
+            };
+    }
+    compareNumber(QStringLiteral("maximum_lag_on_failover"), &PatroniSettings::maximumLagOnFailover, effective, config,
                   drift);
-    compareFailover(project.patroni, config, drift);
+    // In synchronous mode, the project's default value stands for no limit.
+    if (effective.maximumLagOnFailover == unlimitedLag
+        && config[u"maximum_lag_on_failover"] == QJsonValue(project.patroni.maximumLagOnFailover)
+        && project.patroni.maximumLagOnFailover != unlimitedLag)
+        drift.back().adopt = nullptr;
+    compareReplication(effective, config, drift);
     QMap<QString, QString> wanted = deployed.isEmpty() ? project.postgres.parameters : deployed;
     if (!project.postgres.parameters.contains(archiveCommand))
         wanted.remove(archiveCommand); // carries a mark until the first backup is made
@@ -171,9 +189,10 @@ std::vector<DriftItem> configDrift(const Project &project, const QJsonObject &co
     return drift;
 }
 
-void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonObject &after)
+void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonObject &after,
+                     const QVersionNumber &oldestPatroni)
 {
-    for (const DriftItem &item : configDrift(project, after)) {
+    for (const DriftItem &item : configDrift(project, after, {}, oldestPatroni)) {
         const bool isChanged =
             changes.contains(item.setting)
             || (item.setting == u"synchronous_mode" && changes.contains(QLatin1String("synchronous_mode_strict")));

@@ -3,6 +3,8 @@
 #include "core/cluster/operation/operation.h"
 #include "core/facts/postgres/unmet_settings.h"
 
+#include <QVersionNumber>
+
 #include <functional>
 
 namespace howdah {
@@ -23,11 +25,13 @@ struct DriftItem {
 /// Where Patroni's dynamic configuration is not what the project says. `deployed`: PostgreSQL's parameters as the next deployment sets them,
 /// which are more than the project names; empty = only what it names is compared. Further keys are the DBA's own. Pure.
 [[nodiscard]] std::vector<DriftItem> configDrift(const Project &project, const QJsonObject &config,
-                                                 const QMap<QString, QString> &deployed = {});
+                                                 const QMap<QString, QString> &deployed = {},
+                                                 const QVersionNumber &oldestPatroni = {});
 
 /// Takes a change of the configuration into the project, as far as a project can have it: the next deployment would set it back. `changes` as
 /// PATCH /config takes them, `after` what came of them.
-void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonObject &after);
+void takeIntoProject(Project &project, const QJsonObject &changes, const QJsonObject &after,
+                     const QVersionNumber &oldestPatroni = {});
 
 /// Those that takeIntoProject() leaves out.
 [[nodiscard]] QStringList secretParametersIn(const QJsonObject &changes);

@@ -262,6 +262,7 @@ Result<RunningCluster> projectFromMembers(const HostFacts &facts, const QString 
     // The project describes the cluster, which may have none of these.
     applyPreset(FailoverPreset::None, project.patroni);
     project.patroni.selfFencing = false;
+    project.patroni.synchronousMode = SynchronousMode::Off;
     project.postgres.privateDatabases = false;
     project.postgres.statementStatistics = false;
     project.backup.test.schedule.clear();

@@ -134,11 +134,12 @@ std::optional<FailoverLoss> lossAt(const TimelineEnd &end, const QString &cluste
 {
     if (!end.isPromotion())
         return std::nullopt;
-    FailoverLoss recorded{.unknown = QStringLiteral("no-report")};
-    for (const FailoverLoss &loss : recordedLosses(cluster, facts)) {
-        if (loss.record.timeline == end.timeline && loss.record.fork == end.position)
-            recorded = loss;
-    }
+    const std::vector<FailoverLoss> records = recordedLosses(cluster, facts);
+    const auto found =
+        std::ranges::find(records, std::pair<int, qint64>(end.timeline, end.position), [](const FailoverLoss &loss) {
+            return std::pair<int, qint64>(loss.record.timeline, loss.record.fork);
+        });
+    FailoverLoss recorded = found == records.end() ? FailoverLoss{.unknown = QStringLiteral("no-report")} : *found;
     for (const auto &[member, host] : facts.asKeyValueRange()) {
         for (const QJsonValue report : lossReports({cluster}, host)) {
             if (report[u"timeline"].toInt() != end.timeline || report[u"fork"].toInteger() != end.position)

@@ -53,7 +53,7 @@ ConditionRow conditionRow(AlertKind kind)
     case Balancer: case OutOfRotation: case PoolerDown: case PoolerWaiting: case PoolerPaused: case PoolerClients:
     case VirtualIpMissing: case VirtualIpDuplicate: case KeepalivedDown: case CommitsStalled: case MemberCheck:
     case ConsumerDisconnected: case ScheduledSwitchover: case SiteUnconfirmed: case SiteDetached: case SiteSwitch:
-    case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag: case CommitsLost:
+    case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag: case NoSynchronousStandby: case CommitsLost:
         break;
         // clang-format on
     }

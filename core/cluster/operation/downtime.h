@@ -11,4 +11,7 @@ namespace howdah {
 /// Warns if writes stop without that replica.
 void addStrictStop(OperationForecast &f, const QString &replica, const ClusterStatus &status);
 
+/// For an operation after which the leader runs alone for some time. Empty unless synchronous mode is strict.
+[[nodiscard]] QStringList strictModeWarnings(const Project &project);
+
 } // namespace howdah

@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/facts/member/member_comparison.h"
 #include "core/project/availability/withheld_slots.h"
 
@@ -45,7 +46,8 @@ QStringList withholdingEffect(const LogicalReplication &logical)
 bool mayBePromoted(const QString &replica, const QString &candidate, const ClusterStatus &status)
 {
     const MemberStatus *member = memberOf(status, replica);
-    return candidate.isEmpty() ? member != nullptr && !member->noFailover : replica == candidate;
+    return candidate.isEmpty() ? member != nullptr && !isBarred(*member, status, Promotion::Election)
+                               : replica == candidate;
 }
 
 QStringList unusableCopyEffects(const ClusterStatus &status, const QString &candidate)

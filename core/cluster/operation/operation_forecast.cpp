@@ -10,6 +10,7 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/cluster/operation/restart_order.h"
+#include "core/facts/postgres/role_specific_keys.h"
 #include "core/project/availability/patroni_keys.h"
 
 #include <QVersionNumber>
@@ -320,13 +321,15 @@ OperationForecast forecastOf(const PatchConfig &operation, const Project &, cons
         f.warnings << f.effects.at(1);
     if (effect.hostRules)
         f.warn(Words::tr("All pg_hba.conf rules are replaced. Existing connections are not affected."));
+    if (const QStringList keys = roleSpecificKeys(operation.changes); !keys.isEmpty())
+        f.warn(Words::tr("Howdah does not try these role-specific keys first: %1.").arg(keys.join(u", ")));
     if (operation.changes.isEmpty())
         f.refused = refusal("nothing-to-do", Words::tr("there are no changes to apply"), {});
     else if (status.site
              && (operation.changes.contains(u"standby_cluster") || operation.changes.contains(u"howdah_site")))
         f.refused = refusal("site-role", Words::tr("this change would bypass the fence between the two sites"),
                             advise(Words::tr("Use %1."), {taskCommand(TaskId::SiteSwitch)}));
-    else if (liveSettings({}, operation.changes).quorumCommit)
+    else if (liveSettings({}, operation.changes).quorumCommit == QuorumCommit::On)
         f.refused = refusedQuorumCommit(status);
     return f;
 }

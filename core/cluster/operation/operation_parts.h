@@ -52,4 +52,9 @@ struct Words {
     return time.toUTC().toString(Qt::ISODate);
 }
 
+/// Whether synchronous_node_count is raised for this switchover. That makes any replica a possible candidate, and ensures that it has every
+/// acknowledged commit at a scheduled time, when Howdah checks nothing.
+[[nodiscard]] bool waitsForAllReplicas(const Switchover &switchover, const Project &project,
+                                       const ClusterStatus &status);
+
 } // namespace howdah

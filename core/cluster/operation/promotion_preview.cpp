@@ -1,6 +1,7 @@
 #include "core/cluster/operation/promotion_preview.h"
 
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/facts/member/member_comparison.h"
 
 namespace howdah {
@@ -34,7 +35,8 @@ void addPromotionEffects(OperationForecast &forecast, const QString &candidate, 
 {
     addUnloggedTables(forecast, status);
     for (const MemberStatus &member : status.members) {
-        if (member.name == status.leader || (candidate.isEmpty() ? member.noFailover : member.name != candidate))
+        if (member.name == status.leader
+            || (candidate.isEmpty() ? isBarred(member, status, Promotion::Election) : member.name != candidate))
             continue;
         for (const MemberDifference &difference : member.differences) {
             forecast.warn(difference.what + QLatin1Char(' ') + difference.hint);

@@ -48,13 +48,13 @@ void stopPatroni(OperationForecast &f, const QString &host, const ClusterStatus 
     f.danger = 2;
     const std::vector<CandidateVerdict> next = candidateVerdicts(status, host);
     f.effects << Words::tr("PostgreSQL on %1, the leader, is shut down cleanly.").arg(host)
-              << (!next.empty() && next.front().can
+              << (!next.empty() && next.front().can()
                       ? Words::tr("%1 is promoted, and writes fail for a few seconds. A switchover beforehand has the "
                                   "same effect, but can be canceled.")
                             .arg(next.front().member)
                       : Words::tr("No replica can be promoted, so writes fail until this member is started again."));
     f.downtime = Words::tr("Writes stop until %1 is back").arg(host);
-    if (next.empty() || !next.front().can)
+    if (next.empty() || !next.front().can())
         return;
     f.downtime = Words::tr("Writes stop for a few seconds, until %1 is promoted").arg(next.front().member);
     f.warn(logicalEffectsOfSwitchover(status, {}));

@@ -1,9 +1,10 @@
-#include "core/cluster/alerts/what_if.h"
+#include "core/cluster/config/asynchronous_limits.h"
 #include "core/cluster/operation/conditions.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/project/availability/pooler.h"
 
 namespace howdah {
@@ -14,23 +15,14 @@ namespace {
 /// A switchover loses no WAL, so a critical difference from the leader matters more than lag.
 std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
 {
-    std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader, Promotion::Switchover);
     std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
     std::stable_partition(verdicts.begin(), verdicts.end(), [&](const CandidateVerdict &one) {
-        return one.can && !isNotStreaming(*memberOf(status, one.member))
+        return one.can() && !isNotStreaming(*memberOf(status, one.member))
                && !status.logical.unusableCopies.contains(one.member)
                && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
     });
     return verdicts;
-}
-
-/// "pg2: tag nofailover; pg3: it is not synchronous"
-QString whyNot(const std::vector<CandidateVerdict> &verdicts)
-{
-    QStringList reasons;
-    for (const CandidateVerdict &verdict : verdicts)
-        reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
-    return reasons.join(QStringLiteral("; "));
 }
 
 /// A switchover loses nothing only if the leader is there to shut down cleanly.
@@ -56,28 +48,28 @@ Error unfitCandidate(const ClusterStatus &status, const QString &to)
 }
 
 /// Patroni rejects these candidates, but only after Howdah has waited for a backup and paused the pooler.
-std::optional<Error> rejectedByPatroni(const MemberStatus &candidate, const ClusterStatus &status)
+std::optional<Error> rejectedByPatroni(const MemberStatus &candidate, const Project &project,
+                                       const ClusterStatus &status)
 {
-    if (candidate.noFailover)
-        return refusal("no-candidate", Words::tr("%1 cannot be promoted: it is tagged nofailover").arg(candidate.name),
-                       Words::tr("choose another replica, or remove the tag and deploy"));
-    if (synchronousModeInEffect(status) != SynchronousMode::Off && !status.patroni.quorumCommit
-        && !isSynchronous(candidate.role))
-        return refusal("no-candidate",
-                       Words::tr("%1 cannot be promoted: it is not a synchronous standby").arg(candidate.name),
-                       Words::tr("specify a member whose role is sync standby"));
-    return std::nullopt;
+    // Howdah does not change the number of synchronous standbys of a cluster that another tool manages.
+    const CandidateVerdict verdict = promotionVerdict(
+        candidate, status, status.leader, project.isForeign() ? Promotion::Election : Promotion::Switchover);
+    if (!isBarred(candidate, status, Promotion::Switchover) && verdict.obstacle != PromotionObstacle::NotSynchronous)
+        return std::nullopt;
+    return refusal("no-candidate", Words::tr("%1 cannot be promoted: %2").arg(candidate.name, verdict.reason),
+                   Words::tr("choose another replica"));
 }
 
 /// `to` is the named candidate or the best one, and is empty if there is none.
-std::optional<Error> refusedCandidate(const Switchover &operation, const QString &to, const ClusterStatus &status)
+std::optional<Error> refusedCandidate(const Switchover &operation, const QString &to, const Project &project,
+                                      const ClusterStatus &status)
 {
     if (to.isEmpty()) {
         const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
         return refusal("no-candidate",
                        verdicts.empty()
                            ? Words::tr("%1 has no replica to promote").arg(status.cluster)
-                           : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, whyNot(verdicts)),
+                           : Words::tr("no replica of %1 can be promoted: %2").arg(status.cluster, reasonsOf(verdicts)),
                        Words::tr("bring a replica back online first"));
     }
     const MemberStatus *candidate = memberOf(status, to);
@@ -88,7 +80,7 @@ std::optional<Error> refusedCandidate(const Switchover &operation, const QString
             "cluster-paused",
             Words::tr("cluster %1 is paused, so Patroni does not choose a candidate automatically").arg(status.cluster),
             Words::tr("specify a candidate, or resume automatic failover first"));
-    return operation.at.isValid() ? std::nullopt : rejectedByPatroni(*candidate, status);
+    return rejectedByPatroni(*candidate, project, status);
 }
 
 } // namespace
@@ -98,7 +90,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     OperationForecast f;
     f.danger = 1;
     const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
-    const bool anyCan = !verdicts.empty() && verdicts.front().can;
+    const bool anyCan = !verdicts.empty() && verdicts.front().can();
     const bool isOpen =
         operation.candidate.isEmpty() && operation.at.isValid(); // Patroni chooses when the time has come
     const QString to = !operation.candidate.isEmpty() ? operation.candidate
@@ -110,7 +102,7 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
                                  .arg(status.leader.isEmpty() ? Words::tr("(no leader)") : status.leader, named);
     f.refused = refusedSwitchover(status, to);
     if (!f.refused)
-        f.refused = refusedCandidate(operation, to, status);
+        f.refused = refusedCandidate(operation, to, project, status);
     if (f.refused)
         return f;
     f.effects
@@ -131,27 +123,42 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
     if (!operation.at.isValid() && project.backup.type != RepositoryType::None)
         f.effects << Words::tr("A running backup gets %1 s to finish; after that, the switchover cancels it.")
                          .arg(switchoverBackupWait.count());
-    f.downtime = Words::tr("Writes stop for about 2 to %1 s, or longer under heavy load")
-                     .arg(std::max(3, status.patroni.loopWait));
+    f.downtime = Words::tr("Writes stop for a few seconds, or longer under heavy load");
+    if (waitsForAllReplicas(operation, project, status))
+        f.effects
+            << Words::tr("Around the switchover, commits wait for every replica, so that %1 has all of them.").arg(to);
     addPromotionEffects(f, chosen, status);
     if (std::vector<Loss> losses = slotsLostByPromotion(chosen, status); !losses.empty()) {
         f.peril = {project.cluster, std::move(losses)};
         f.danger = 3;
     }
-    if (operation.at.isValid())
+    if (operation.at.isValid() && (synchronousModeInEffect(status) == SynchronousMode::Off || project.isForeign()))
         f.warn(Words::tr("Patroni runs the switchover at %1, and Howdah checks nothing at that time. A candidate that "
                          "has stopped streaming by then loses the latest commits.")
                    .arg(iso(operation.at)));
     return f;
 }
 
+bool waitsForAllReplicas(const Switchover &switchover, const Project &project, const ClusterStatus &status)
+{
+    const MemberStatus *candidate = memberOf(status, switchover.candidate);
+    if (candidate == nullptr || synchronousModeInEffect(status) == SynchronousMode::Off || status.members.size() < 3
+        || project.isForeign())
+        return false;
+    // With quorum commit, every replica that streams becomes a synchronous standby by itself.
+    return switchover.at.isValid()
+           || (status.patroni.quorumCommit != QuorumCommit::On && !isSynchronous(candidate->role));
+}
+
 Operation decided(const Operation &operation, const ClusterStatus &status)
 {
+    if (const auto *patch = std::get_if<PatchConfig>(&operation))
+        return PatchConfig{withAsynchronousLimits(patch->changes, status)};
     const auto *switchover = std::get_if<Switchover>(&operation);
     if (switchover == nullptr || !switchover->candidate.isEmpty() || switchover->at.isValid() || status.paused)
         return operation;
     const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
-    return verdicts.empty() || !verdicts.front().can ? operation : Switchover{verdicts.front().member};
+    return verdicts.empty() || !verdicts.front().can() ? operation : Switchover{verdicts.front().member};
 }
 
 } // namespace howdah

@@ -9,6 +9,8 @@
 #include "core/cluster/status/restore_tests.h"
 #include "core/cluster/status/writers.h"
 #include "core/facts/member/member_comparison.h"
+#include "core/facts/postgres/running_versions.h"
+#include "core/project/availability/effective_patroni.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/member_slot.h"
 #include "core/project/tls_names.h"
@@ -210,6 +212,8 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
     member.address = host.memberAddress();
     member.state = QStringLiteral("missing");
     member.patroniAnswers = facts.patroni || facts.patroniCluster;
+    member.noFailover = host.tags.noFailover;
+    member.noSync = host.tags.noSync;
     member.diskUsed = diskUsed(project, facts);
     if (!facts.control.isEmpty()) {
         member.dataDirectory = facts.control.firstKey();
@@ -240,7 +244,8 @@ MemberStatus memberFrom(const Project &project, const Host &host, const QJsonArr
         if (const QJsonValue lag = entry.value(QLatin1String("lag")); lag.isDouble())
             member.lag = lag.toInteger();
         const QJsonValue tags = entry.value(QLatin1String("tags"));
-        member.noFailover = tags[QLatin1String("nofailover")].toBool();
+        member.noFailover = tags[u"nofailover"].toBool() || tags[u"failover_priority"].toInt(1) <= 0;
+        member.noSync = tags[u"nosync"].toBool() || tags[u"sync_priority"].toInt(1) <= 0;
         member.noLoadBalance = tags[QLatin1String("noloadbalance")].toBool();
         member.restartsAt = timeOf(entry.value(QLatin1String("scheduled_restart"))[QLatin1String("schedule")]);
         if (facts.patroni)
@@ -303,6 +308,22 @@ void addCertificates(ClusterStatus &status, const HostFacts &facts)
     }
 }
 
+/// Keys that were read under a leader may be out of date.
+std::optional<SyncState> syncStateWithoutLeader(const ClusterStatus &status, const ClusterFacts &facts)
+{
+    for (const HostFacts &host : facts) {
+        if (status.leader.isEmpty() && host.patroniKeys && host.patroniKeys->configured
+            && host.patroniKeys->leader.isEmpty())
+            return host.patroniKeys->sync;
+    }
+    return std::nullopt;
+}
+
+qint64 lagLimitOf(const PatroniSettings &live, const PatroniSettings &wanted)
+{
+    return live.maximumLagOnFailover < unlimitedLag ? live.maximumLagOnFailover : wanted.maximumLagOnFailover;
+}
+
 } // namespace
 
 std::optional<bool> MemberStatus::takesClients() const
@@ -351,7 +372,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     status.patroniUnit = project.patroniUnit();
     status.postgresPort = project.postgres.port;
     status.services = serviceStatuses(project, facts);
-    status.patroni = project.patroni;
+    status.patroni = effectivePatroni(project, {oldestRunningPatroni(facts)});
     QJsonObject permanentSlots;
     for (const HostFacts &host : facts) {
         if (!host.patroniConfig)
@@ -359,6 +380,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         permanentSlots = host.patroniConfig->value(QLatin1String("slots")).toObject();
         status.patroni = liveSettings(project.patroni, *host.patroniConfig);
     }
+    status.lagLimit = lagLimitOf(status.patroni, project.patroni);
     const QJsonObject list = memberList(facts);
     status.store = storeLink(project, facts);
     // Patroni cannot report its configuration without etcd.
@@ -394,6 +416,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
     addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });
+    status.sync = syncStateWithoutLeader(status, facts);
     addReplication(status, facts);
     addWriters(status, facts, project.postgres.port);
     addComparison(status, facts);

@@ -68,6 +68,7 @@ struct MemberStatus {
     bool isStalled = false;                 ///< its member check reports a fault, or has fenced it
     bool awaitsArchive = false;             ///< it lacks WAL of the lost leader, and cannot read the repository
     bool isWritable = false;                ///< its server reports that it is not in recovery
+    bool noSync = false;                    ///< tagged nosync: no commit waits for it
     bool isRoleUnread = false;              ///< its server is listening, but answers neither Patroni nor Howdah
 
     [[nodiscard]] bool isListed() const { return role != MemberRole::Missing; }
@@ -209,6 +210,10 @@ struct ClusterStatus {
     /// No current member list was read, and a member did not answer. An empty `leader` then does not mean that there is none.
     bool isListUnread = false;
     bool hasForeignHttps = false; ///< Patroni's API uses TLS with certificates that are not Howdah's
+    /// Read from etcd while there is no leader. Otherwise, the roles of the members show it.
+    std::optional<SyncState> sync{};
+    /// The lag that raises an alert: maximum_lag_on_failover, or the project's value while that has no limit.
+    qint64 lagLimit = PatroniSettings().maximumLagOnFailover;
 
     [[nodiscard]] bool isLeaderUnknown() const { return leader.isEmpty() && isListUnread; }
 

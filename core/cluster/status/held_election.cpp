@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/status/member_detail.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/facts/live/live_parser.h"
 
 #include <QCoreApplication>
@@ -45,9 +46,8 @@ std::optional<HeldElection> heldElection(const ClusterStatus &status, const Clus
     for (const MemberStatus &member : status.members) {
         const MemberDetail detail = memberDetail(hostIn(facts, member.name), member.name);
         const qint64 position = std::max(detail.received.value_or(0), detail.replayed.value_or(0));
-        // Patroni asks nobody who is tagged nofailover.
-        if (member.isListed() && member.state.acceptsConnections() && !member.noFailover && member.timeline > 0
-            && position > 0)
+        if (member.isListed() && member.state.acceptsConnections() && !isBarred(member, status, Promotion::Election)
+            && member.timeline > 0 && position > 0)
             contenders.push_back({member.name, member.timeline, static_cast<quint64>(position)});
     }
     int timeline = 0;
@@ -88,6 +88,21 @@ Advice wayOutOf(const HeldElection &held, const QStringList &missing)
                             "member before that.")
                   .arg(who, name);
     return withCommand(sentence, taskCommand(TaskId::Failover, "PROJECT %1", name));
+}
+
+QString awaitedMembersCause(const QStringList &awaited)
+{
+    return HeldWords::tr(
+               "in synchronous mode, Patroni promotes no member that may lack an acknowledged commit, and waits for %1")
+        .arg(awaited.join(HeldWords::tr(" or ")));
+}
+
+Advice awaitedMembersAdvice(const QStringList &awaited)
+{
+    return withCommand(HeldWords::tr("Bring %1 back online; only if that is impossible, fail over and lose the commits "
+                                     "that the new leader lacks.")
+                           .arg(awaited.join(HeldWords::tr(" or "))),
+                       taskCommand(TaskId::Failover, "PROJECT MEMBER"));
 }
 
 } // namespace howdah

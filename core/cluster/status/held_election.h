@@ -32,4 +32,8 @@ struct HeldElection {
 [[nodiscard]] QString causeOf(const HeldElection &held);
 [[nodiscard]] Advice wayOutOf(const HeldElection &held, const QStringList &missing);
 
+/// Of an election that synchronous mode blocks: see awaitedByElection().
+[[nodiscard]] QString awaitedMembersCause(const QStringList &awaited);
+[[nodiscard]] Advice awaitedMembersAdvice(const QStringList &awaited);
+
 } // namespace howdah

@@ -36,12 +36,21 @@ struct EtcdStoreFact {
 };
 
 /// What Patroni has written into etcd. Read through the quorum, so there is none without it.
+/// Patroni's key "sync": the members that have every acknowledged commit between them. Names are in lower case.
+struct SyncState {
+    QString leader; ///< who wrote it; "" = the key is absent, and any member can be promoted
+    QStringList standbys;
+    int quorum = 0; ///< with quorum commit: how many other members of these a candidate must reach
+    bool operator==(const SyncState &) const = default;
+};
+
 struct PatroniKeys {
     QString initialize; ///< the cluster's system identifier; "" = none is set
     QString leader;     ///< who has the leader's key; "" = nobody
     bool paused = false;
     bool configured = false; ///< the dynamic configuration is there, which whoever leads first writes
     int timeline = 0;        ///< that the cluster has come to, by the history of its leaders; 0 = there is none
+    SyncState sync{};
     bool operator==(const PatroniKeys &) const = default;
 };
 

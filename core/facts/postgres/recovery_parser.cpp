@@ -40,6 +40,12 @@ QByteArray fromBase64(const QJsonValue &value)
     return QByteArray::fromBase64(value.toString().toLatin1());
 }
 
+SyncState parseSyncState(const QJsonObject &sync)
+{
+    return {sync[u"leader"].toString().toLower(),
+            sync[u"sync_standby"].toString().toLower().split(u',', Qt::SkipEmptyParts), sync[u"quorum"].toInt()};
+}
+
 } // namespace
 
 /// "1\t0/3000148\tno recovery target specified" a line; others are comments.
@@ -112,6 +118,8 @@ std::optional<PatroniKeys> parsePatroniKeys(const QByteArray &json)
             keys.leader = text(value).trimmed();
         else if (name.endsWith("/history"))
             keys.timeline = timelineAfter(QJsonDocument::fromJson(value).array());
+        else if (name.endsWith("/sync") && !name.contains("/members/"))
+            keys.sync = parseSyncState(QJsonDocument::fromJson(value).object());
         else if (name.endsWith("/config")) {
             keys.configured = true;
             keys.paused = QJsonDocument::fromJson(value).object().value(QLatin1String("pause")).toBool();

@@ -14,6 +14,19 @@ QVersionNumber runningPatroni(const HostFacts &facts)
     return QVersionNumber::fromString(itself.value(QLatin1String("version")).toString());
 }
 
+QVersionNumber oldestRunningPatroni(const ClusterFacts &facts)
+{
+    QVersionNumber oldest;
+    for (const HostFacts &host : facts)
+        oldest = olderOf(oldest, runningPatroni(host));
+    return oldest;
+}
+
+QVersionNumber olderOf(const QVersionNumber &a, const QVersionNumber &b)
+{
+    return a.isNull() || (!b.isNull() && b < a) ? b : a;
+}
+
 QVersionNumber runningEtcd(const HostFacts &facts)
 {
     return facts.etcd ? QVersionNumber::fromString(facts.etcd->version) : QVersionNumber();

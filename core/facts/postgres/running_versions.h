@@ -10,7 +10,11 @@ namespace howdah {
 
 [[nodiscard]] QVersionNumber runningPostgres(const HostFacts &facts);
 [[nodiscard]] QVersionNumber runningPatroni(const HostFacts &facts);
+[[nodiscard]] QVersionNumber oldestRunningPatroni(const ClusterFacts &facts);
 [[nodiscard]] QVersionNumber runningEtcd(const HostFacts &facts);
+
+/// A null version is unknown, so it is never the older one.
+[[nodiscard]] QVersionNumber olderOf(const QVersionNumber &a, const QVersionNumber &b);
 
 /// Listener::replaced of who has this port.
 [[nodiscard]] QString replacedCodeOn(int port, const HostFacts &facts);

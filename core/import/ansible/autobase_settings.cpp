@@ -108,9 +108,7 @@ void takePatroni(const ValueReader &variables, Gathered &gathered)
     Project &project = gathered.project;
     PatroniSettings &patroni = project.patroni;
     variables.port(key("patroni_restapi_port"), patroni.restPort);
-    variables.number(key("patroni_ttl"), patroni.ttl);
-    variables.number(key("patroni_loop_wait"), patroni.loopWait);
-    variables.number(key("patroni_retry_timeout"), patroni.retryTimeout);
+    takeTiming(variables, key("patroni_"), patroni);
     patroni.maximumLagOnFailover =
         variables.number(key("patroni_maximum_lag_on_failover")).value_or(patroni.maximumLagOnFailover);
     takeOptionalNumber(variables, key("patroni_master_start_timeout"), patroni.primaryStartTimeout);

@@ -90,6 +90,7 @@ void takeTimes(const ValueReader &variables, PatroniSettings &patroni)
     const std::optional<ForeignText> word = variables.peek(called("pg_rto"));
     if (!word)
         return;
+    patroni.hasAutomaticTiming = false;
     if (word->text.toInt() >= 20) // seconds, as older releases have it
         patroni.ttl = word->take().toInt();
     std::vector<ForeignText> times;

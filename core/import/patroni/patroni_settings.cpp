@@ -160,9 +160,7 @@ void takeSecrets(const ValueReader &configuration, FoundSecrets &secrets)
 void takeShared(const ValueReader &shared, Gathered &gathered)
 {
     PatroniSettings &patroni = gathered.project.patroni;
-    shared.number(word("ttl"), patroni.ttl);
-    shared.number(word("loop_wait"), patroni.loopWait);
-    shared.number(word("retry_timeout"), patroni.retryTimeout);
+    takeTiming(shared, {}, patroni);
     patroni.maximumLagOnFailover =
         shared.number(word("maximum_lag_on_failover")).value_or(patroni.maximumLagOnFailover);
     takeSynchronous(shared, gathered);

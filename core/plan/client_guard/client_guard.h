@@ -39,6 +39,9 @@ struct PoolerPause {
 /// Does nothing unless pausesPooler().
 void pausePooler(Plan &plan, const StepRange &steps, const PoolerPause &pause, const Project &project,
                  const ClusterFacts &facts);
+/// For a switchover that does not pause the pooler: HAProxy learns of the new leader at once, instead of at its next health check.
+void routeToNewLeader(Plan &plan, const StepRange &steps, const PoolerPause &pause, const Project &project,
+                      const ClusterFacts &facts);
 /// The leader's long transactions, and the clients of the pooler that a pause does not protect.
 [[nodiscard]] std::vector<Note> poolerPauseNotes(const QString &leader, const Project &project,
                                                  const ClusterFacts &facts);

@@ -80,7 +80,7 @@ QStringList guardWarnings(const Step &step, const Result<CommandOutput> &output)
     if (step.id.contains(u"/pause-pooler") && (!output || output->status != 0))
         return {PlanText::tr("Could not confirm the pause of the pooler on %1: %2")
                     .arg(step.host, output ? QString::fromUtf8(output->err).simplified() : output.error().what)};
-    if (!step.optional || !output)
+    if (!step.optional || !output || step.id.contains(u"/route")) // the health checks route clients anyway
         return {};
     QStringList warnings;
     for (const QString &line : QString::fromUtf8(output->out).split(QLatin1Char('\n')))

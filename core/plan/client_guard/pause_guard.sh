@@ -1,5 +1,6 @@
 # shellcheck shell=sh
-# Pauses the pooler, and resumes it when another PostgreSQL process serves as the leader.
+# Pauses the pooler, and resumes it when another PostgreSQL process serves as the leader. Without a pooler, whose arguments are then empty, it
+# only routes HAProxy to the new leader.
 #
 # HAProxy's health checks are not enough to decide that. They lag by seconds, and /primary succeeds as soon as a member holds the leader lock: before
 # it is promoted, and while it restarts. So the guard queries Patroni itself, and passes the result to HAProxy.
@@ -8,7 +9,7 @@
 for argument in rest_port authority leader successors patience primary_directory primary_port replica_directory replica_port; do
     read -r "${argument?}" <&3
 done
-: "${rest_port:?} ${authority?} ${leader:?} ${successors?} ${patience:?} ${primary_directory:?} ${primary_port:?} ${replica_directory:?} ${replica_port:?}"
+: "${rest_port:?} ${authority?} ${leader:?} ${successors?} ${patience:?} ${primary_directory?} ${primary_port?} ${replica_directory?} ${replica_port?}"
 http_wrapper='timeout 1'
 
 # INSTANCE FUNCTION ARGUMENT…: calls the function with the instance's socket directory and port.
@@ -117,10 +118,12 @@ if [ -z "$before" ]; then
     announce_start
     exit 0
 fi
-! readers_are_affected || pause replica
-pause primary
+if [ -n "$primary_directory" ]; then
+    ! readers_are_affected || pause replica
+    pause primary
+fi
 announce_start
-is_paused primary || is_paused replica || exit 0
+[ -z "$primary_directory" ] || is_paused primary || is_paused replica || exit 0
 
 # While the old leader runs unchanged, the request may be on its way. Without Howdah, only one that was already sent can still take effect.
 read_clock

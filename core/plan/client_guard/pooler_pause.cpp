@@ -27,21 +27,28 @@ QStringList balancersToPause(const Project &project, const ClusterFacts &facts)
 }
 
 /// A request, because the other load balancers are already paused while the engine would try to reconnect to this one.
+Command startPauseGuard(const Project &project, const PoolerPause &pause, const QString &unit,
+                        const QStringList &poolers)
+{
+    const QStringList arguments{unit,
+                                QString::number(poolerPauseLimit.count()),
+                                haproxyAdminSocket(project),
+                                QString::number(project.patroni.restPort),
+                                project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
+                                pause.leader,
+                                pause.successors.join(QLatin1Char(' ')),
+                                QString::number(poolerPauseWait.count())};
+    return Command::script(hostScript("pause_pooler.sh"), arguments + poolers)
+        .within(std::chrono::seconds(25))
+        .request();
+}
+
 Command pauseCommand(const Project &project, const PoolerPause &pause, const QString &unit)
 {
-    QStringList arguments{unit,
-                          QString::number(poolerPauseLimit.count()),
-                          haproxyAdminSocket(project),
-                          QString::number(project.patroni.restPort),
-                          project.security.tls ? tlsAuthorityFile(project.cluster) : QString(),
-                          pause.leader,
-                          pause.successors.join(QLatin1Char(' ')),
-                          QString::number(poolerPauseWait.count())};
+    QStringList poolers;
     for (const PoolerInstance &instance : poolerInstances(project))
-        arguments << instance.socketDirectory << QString::number(instance.port);
-    return Command::script(hostScript("pause_pooler.sh"), arguments)
-        .within(std::chrono::seconds(25))
-        .request()
+        poolers << instance.socketDirectory << QString::number(instance.port);
+    return startPauseGuard(project, pause, unit, poolers)
         .shownAs(PlanText::tr("PAUSE in PgBouncer, from the unit %1, which sends RESUME after %2 s at the latest")
                      .arg(unit)
                      .arg(poolerPauseLimit.count()));
@@ -89,6 +96,27 @@ void pausePooler(Plan &plan, const StepRange &steps, const PoolerPause &pause, c
     insertStepsBefore(plan, steps.first, {checkpoint});
     insertStepsBefore(plan, steps.first, std::move(pausing));
     insertStepsAfter(plan, steps.last, std::move(resuming));
+}
+
+void routeToNewLeader(Plan &plan, const StepRange &steps, const PoolerPause &pause, const Project &project,
+                      const ClusterFacts &facts)
+{
+    if (pausesPooler(project, facts) || pause.successors.contains(pause.leader))
+        return;
+    const QString unit = QStringLiteral("howdah-route-") + project.cluster;
+    std::vector<Step> starting;
+    std::vector<Step> ending;
+    for (const QString &host : guardHosts(project, facts).usable) {
+        starting.push_back(guardStep(
+            plan, host, QStringLiteral("route"), PlanText::tr("Watch for the new leader"),
+            startPauseGuard(project, pause, unit, QStringList(4, QString()))
+                .shownAs(PlanText::tr("start the unit %1, which tells HAProxy of the new leader at once").arg(unit))));
+        ending.push_back(
+            guardStep(plan, host, QStringLiteral("route-end"), PlanText::tr("Stop watching for the new leader"),
+                      releaseGuard(unit).shownAs(PlanText::tr("wait until the unit %1 has ended").arg(unit))));
+    }
+    insertStepsBefore(plan, steps.first, std::move(starting));
+    insertStepsAfter(plan, steps.last, std::move(ending));
 }
 
 std::vector<Note> poolerPauseNotes(const QString &leader, const Project &project, const ClusterFacts &facts)

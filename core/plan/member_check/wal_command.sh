@@ -18,8 +18,16 @@ is_stopping() {
     while read -r line; do [ "$line" != stopping ] || return 0; done <postmaster.pid
     return 1
 }
+# See stream_mark.py.
+needs_no_archive() {
+    { read -r marked expires <"${HOWDAH_RUN:-/run}/member_check_$stanza/streaming" && read -r postmaster <postmaster.pid &&
+        IFS=. read -r uptime _ </proc/uptime; } 2>/dev/null && [ "$marked" = "$postmaster" ] && [ "$uptime" -lt "$expires" ]
+}
 
 case "$command $*" in
+    'archive-get '*' pg_wal/RECOVERYHISTORY') # PostgreSQL reads pg_wal next; a promotion has removed the signal file
+        [ ! -e "pg_wal/$1" ] || [ ! -e standby.signal ] || ! needs_no_archive || exit 1
+        ;;
     *.*) ;; # not a segment
     'archive-push pg_wal/'*)
         if ! is_stopping && [ ! -e "${HOWDAH_RUN:-/run}/member_check_$stanza/separate/active" ]; then # see repository_watch.py
@@ -29,6 +37,7 @@ case "$command $*" in
         fi
         ;;
     'archive-get '*' pg_wal/RECOVERYXLOG')
+        ! needs_no_archive || exit 1
         { read -r queue <pg_wal/archive_status/replaying; } 2>/dev/null && briefly "$queue" archive-get "$@" && exit 0
         ;;
 esac

@@ -4,6 +4,8 @@
 #include "core/facts/postgres/unmet_settings.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
+#include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/project/availability/failover_preset.h"
 #include "core/project/availability/member_check_names.h"
 #include "core/project/availability/patroni_keys.h"
@@ -19,18 +21,24 @@ namespace {
 using FormerValues = std::vector<FormerValue>;
 
 /// `deployed` is what the last deployment has set, and `live` what the cluster has now.
-void addTiming(const PatroniSettings &wanted, const PatroniSettings &deployed, const PatroniSettings &live,
-               FormerValues &values)
+void addTiming(const Project &project, const PatroniSettings &effective, const PatroniSettings &deployed,
+               const PatroniSettings &live, FormerValues &values)
 {
+    const PatroniSettings &wanted = project.patroni;
     const PatroniSettings standard;
     PatroniSettings former;
     applyPreset(FailoverPreset::None, former);
+    const auto keep = [&](auto field) {
+        return [field, value = live.*field](Project &into) {
+            into.patroni.*field = value;
+            into.patroni.hasAutomaticTiming = false;
+        };
+    };
     const auto add = [&](const char *key, auto field, const QString &text, const QString &effect) {
         const bool isSetByHand = live.*field != former.*field;
-        if (wanted.*field == standard.*field && deployed.*field == former.*field && live.*field != wanted.*field
+        if (wanted.*field == standard.*field && deployed.*field == former.*field && live.*field != effective.*field
             && (isSetByHand || !effect.isEmpty()))
-            values.push_back({QLatin1String(key), text, isSetByHand ? QString() : effect,
-                              [field, value = live.*field](Project &project) { project.patroni.*field = value; }});
+            values.push_back({QLatin1String(key), text, isSetByHand ? QString() : effect, keep(field)});
     };
     // A longer loop_wait may be valid only with the cluster's other times.
     if (live.loopWait != former.loopWait && live.loopWait + 2 * wanted.retryTimeout > wanted.ttl) {
@@ -41,9 +49,36 @@ void addTiming(const PatroniSettings &wanted, const PatroniSettings &deployed, c
     add("patroni.failsafe_mode", &PatroniSettings::failsafeMode, QStringLiteral("false"), {});
     add("patroni.primary_start_timeout", &PatroniSettings::primaryStartTimeout,
         live.primaryStartTimeout ? QString::number(*live.primaryStartTimeout) : QStringLiteral("unmanaged"),
-        PlanText::tr("A leader that crashes gets %1 s to recover instead of 300 s. Then a replica is promoted, which "
-                     "can lose commits if replication is asynchronous.")
-            .arg(standard.primaryStartTimeout.value_or(0)));
+        effective.primaryStartTimeout == 0
+            ? PlanText::tr("A leader that crashes is replaced by a synchronous standby, instead of being restarted.")
+            : PlanText::tr(
+                  "A leader that crashes gets %1 s to recover instead of 300 s. Then a replica is promoted, which "
+                  "can lose commits if replication is asynchronous.")
+                  .arg(standard.primaryStartTimeout.value_or(0)));
+    if (hasShortenedTiming(project, effective) && !deployed.hasAutomaticTiming && deployed.ttl > effective.ttl)
+        values.push_back(
+            {QStringLiteral("patroni.ttl"), QString::number(wanted.ttl),
+             PlanText::tr("A leader that is silent or hangs for 15 s can be replaced, without the loss of a commit. "
+                          "HAProxy is reloaded, so its open sessions are closed an hour later."),
+             [](Project &into) { into.patroni.hasAutomaticTiming = false; }});
+}
+
+void addReplicationMode(const PatroniSettings &wanted, const PatroniSettings &effective,
+                        const PatroniSettings &deployed, FormerValues &values)
+{
+    if (deployed.synchronousMode == SynchronousMode::Off) {
+        if (effective.synchronousMode == SynchronousMode::On)
+            values.push_back({QStringLiteral("patroni.synchronous_mode"), QStringLiteral("off"),
+                              PlanText::tr("Each commit waits for a replica, so that a failover loses none. Commits "
+                                           "take one round trip longer, and pause if all replicas hang."),
+                              [](Project &into) { setSynchronousMode(SynchronousMode::Off, into.patroni); }});
+    } else if (deployed.quorumCommit == QuorumCommit::Off && wanted.quorumCommit == QuorumCommit::Automatic
+               && effective.quorumCommit == QuorumCommit::On) {
+        values.push_back({QStringLiteral("patroni.quorum_commit"), QStringLiteral("false"),
+                          PlanText::tr("Any replica may confirm a commit. With three members, a failover then requires "
+                                       "both replicas."),
+                          [](Project &into) { into.patroni.quorumCommit = QuorumCommit::Off; }});
+    }
 }
 
 /// Those that the last deployment did not have.
@@ -51,7 +86,7 @@ void addServices(const Project &project, const Project &deployed, FormerValues &
 {
     if (project.patroni.selfFencing && !deployed.patroni.selfFencing)
         values.push_back({QStringLiteral("patroni.self_fencing"), QStringLiteral("false"),
-                          PlanText::tr("A leader whose server or disk hangs for 40 s, as during a long snapshot, is "
+                          PlanText::tr("A leader whose server or disk hangs, as during a long snapshot, is "
                                        "stopped. Then a replica is promoted, which can lose commits if replication is "
                                        "asynchronous."),
                           [](Project &into) { into.patroni.selfFencing = false; }});
@@ -71,19 +106,53 @@ void addServices(const Project &project, const Project &deployed, FormerValues &
 }
 
 /// For a cluster without a record. A server that is about to be adopted has no configuration of Howdah's yet, and no earlier release
-/// computed log_parameter_max_length.
-bool isOfEarlierRelease(const PlanContext &context, const QJsonObject &config)
+/// computed log_parameter_max_length. Patroni's file has the parameters too, for its bootstrap.
+bool isOfEarlierRelease(const PlanContext &context, const std::optional<QJsonObject> &config)
 {
-    return !parametersIn(config).contains(QStringLiteral("log_parameter_max_length"))
-           && std::ranges::any_of(context.facts, [&](const HostFacts &host) {
-                  return host.file(context.paths.patroniConfig()).kind != FileKind::Absent;
-              });
+    const auto parameter = QStringLiteral("log_parameter_max_length");
+    return std::ranges::any_of(context.facts, [&](const HostFacts &host) {
+        const FileFact &file = host.file(context.paths.patroniConfig());
+        return config ? file.kind != FileKind::Absent && !parametersIn(*config).contains(parameter)
+                      : file.content && !file.content->reveal().contains(parameter.toUtf8());
+    });
 }
 
-/// For a cluster without a record, as far as addTiming() and addServices() need it.
-Project deployedWithoutRecord(Project project, const ClusterFacts &facts)
+/// A first deployment that was interrupted has left the values of the bootstrap, which nobody has chosen.
+PatroniSettings chosenSettings(const PatroniSettings &deployed, const QJsonObject &config)
+{
+    PatroniSettings live = liveSettings(deployed, config);
+    if (live.loopWait == bootstrapLoopWait && config[u"check_timeline"] == QJsonValue(false))
+        live.loopWait = deployed.loopWait;
+    return live;
+}
+
+/// Why the values that were set by hand cannot all be read; "" = they can.
+QString whyValuesAreUnread(const PlanContext &context)
+{
+    const std::optional<QJsonObject> config = presentConfig(context);
+    if (context.record ? !context.record->hasFormerDefaults : !isOfEarlierRelease(context, config))
+        return {};
+    if (!config)
+        return PlanText::tr("No Patroni responds, so these values cannot be read.");
+    QStringList down;
+    for (const Host *member : context.project.withRole(Role::Postgres)) {
+        const HostFacts &facts = context.factsOf(*member);
+        if (facts.control.contains(context.dataDirectory(*member)) && !facts.settings && !saysRunning(facts))
+            down << member->name;
+    }
+    return down.isEmpty()
+               ? QString()
+               : PlanText::tr("PostgreSQL is not running on %1, so its values of ALTER SYSTEM cannot be read.")
+                     .arg(down.join(u", "));
+}
+
+/// For a cluster without a record, as far as formerValues() needs it.
+Project deployedWithoutRecord(Project project, const ClusterFacts &facts, const std::optional<QJsonObject> &config)
 {
     applyPreset(FailoverPreset::None, project.patroni);
+    const PatroniSettings live = liveSettings({}, config.value_or(QJsonObject()));
+    project.patroni.synchronousMode = live.synchronousMode;
+    project.patroni.quorumCommit = live.quorumCommit;
     project.patroni.selfFencing = std::ranges::any_of(facts, [&](const HostFacts &host) {
         const FileFact &settings = host.file(MemberCheckNames{project.cluster}.settingsFile());
         return settings.content && settings.content->reveal().contains(R"("self_fencing": true)");
@@ -166,15 +235,17 @@ std::vector<FormerValue> formerValues(const Project &project, const ClusterFacts
     const PlanInputs none;
     const PlanContext context{reached, facts, none, {}, ClusterPaths(project.cluster), true, nullptr};
     const std::optional<QJsonObject> config = presentConfig(context);
-    if (record ? !record->wasOfFormat1 : !config || !isOfEarlierRelease(context, *config))
+    if (record ? !record->wasOfFormat1 : !isOfEarlierRelease(context, config))
         return {};
-    const Project deployed = record ? record->project : deployedWithoutRecord(project, facts);
+    const Project deployed = record ? record->project : deployedWithoutRecord(project, facts, config);
     const bool isFirst = !record || record->hasFormerDefaults;
     FormerValues values;
     // Later deployments too: a colleague's file of format 1 lacks the values that the first one has kept.
     addServices(project, deployed, values);
-    addTiming(project.patroni, deployed.patroni,
-              config && isFirst ? liveSettings(deployed.patroni, *config) : deployed.patroni, values);
+    const PatroniSettings effective = effectivePatroni(project, plannedEnvironment(project, facts));
+    addReplicationMode(project.patroni, effective, deployed.patroni, values);
+    addTiming(project, effective, deployed.patroni,
+              config && isFirst ? chosenSettings(deployed.patroni, *config) : deployed.patroni, values);
     if (config && isFirst)
         addParameters(context, *config, record.value_or(ClusterRecord()), values);
     return values;
@@ -191,11 +262,10 @@ void guardFormerValues(const PlanContext &context, Plan &plan)
         return;
     std::vector<Loss> &losses = plan.steps.front().changes.front().losses;
     // A repair must not wait for a Patroni that answers.
-    if (context.record && context.record->hasFormerDefaults && !presentConfig(context))
+    if (const QString unread = whyValuesAreUnread(context); !unread.isEmpty())
         losses.push_back(
             {.what = PlanText::tr("any value that was set by hand and has a new default"),
-             .facts = {PlanText::tr("No Patroni responds, so these values cannot be read. The changelog lists the "
-                                    "settings; write your values into the project.")},
+             .facts = {unread, PlanText::tr("The changelog lists the settings; write your values into the project.")},
              .hasCommits = false,
              .isFormerDefault = true});
     QStringList setByHand;

@@ -2,6 +2,7 @@
 
 #include "core/base/line_splitter.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/patroni/settings_safety.h"
 #include "core/tools/host_script.h"
 
@@ -15,9 +16,9 @@ constexpr int toleratedRoundTripMs = 5;
 
 } // namespace
 
-std::vector<Trial> roundTripTrials(const Project &project)
+std::vector<Trial> roundTripTrials(const Project &project, const PatroniEnvironment &environment)
 {
-    const PatroniSettings &patroni = project.patroni;
+    const PatroniSettings patroni = effectivePatroni(project, environment);
     const std::vector<const Host *> members = project.withRole(Role::Postgres);
     std::vector<Trial> trials;
     for (const Host *leader : members) {
@@ -32,7 +33,9 @@ std::vector<Trial> roundTripTrials(const Project &project)
         if (patroni.synchronousMode == SynchronousMode::Off || leader->tags.noFailover || count == 0)
             continue;
         // A quorum consists of the nearest standbys. Otherwise, Patroni may choose the farthest one.
-        const int rank = patroni.quorumCommit ? std::clamp(patroni.synchronousNodeCount.value_or(1), 1, count) : count;
+        const int rank = patroni.quorumCommit == QuorumCommit::On
+                             ? std::clamp(patroni.synchronousNodeCount.value_or(1), 1, count)
+                             : count;
         const QStringList arguments{QString::number(project.postgres.port), QString::number(toleratedRoundTripMs),
                                     leader->name, QString::number(rank)};
         trials.push_back({leader->name, Command::script(hostScript("round_trip.sh"), arguments + standbys)
@@ -68,7 +71,8 @@ void planRoundTripTrials(const PlanContext &context, PlanBuilder &plan)
     });
     if (!addsMember && !changesSynchronousMode(context))
         return;
-    for (Trial &trial : roundTripTrials(context.project))
+    for (Trial &trial :
+         roundTripTrials(context.project, plannedEnvironment(context.project, context.facts, context.inputs)))
         plan.addTrial(std::move(trial));
 }
 

@@ -4,6 +4,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/patroni/access_rules.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/site/site_digests.h"
 #include "core/project/availability/member_check_names.h"
@@ -131,6 +132,18 @@ YamlNode *nodeAt(YamlNode::Map &map, const QString &key)
     return found == map.end() ? nullptr : &found->second;
 }
 
+/// The keys whose automatic values depend on the role. site-control sets them when it changes the role.
+YamlNode::Map keysOfRole(const PlanContext &context, SiteRole role)
+{
+    const PatroniSettings patroni = plannedPatroni(context, role);
+    YamlNode::Map keys{{QStringLiteral("ttl"), patroni.ttl},
+                       {QStringLiteral("retry_timeout"), patroni.retryTimeout},
+                       {QStringLiteral("maximum_lag_on_failover"), patroni.maximumLagOnFailover}};
+    if (patroni.primaryStartTimeout)
+        keys.emplace_back(QStringLiteral("primary_start_timeout"), *patroni.primaryStartTimeout);
+    return keys;
+}
+
 } // namespace
 
 SiteFacts siteFactsOf(const Project &project, const ClusterFacts &facts)
@@ -218,9 +231,12 @@ void adjustDynamicConfigForSite(const PlanContext &context, YamlNode::Map &wante
     const QString libc = sortsEverywhereAlike(project.postgres.locale)
                              ? QString()
                              : context.factsOf(*project.withRole(Role::Postgres).front()).libc;
-    wanted.emplace_back(QStringLiteral("howdah_site_deployment"), YamlNode::Map{{QStringLiteral("own"), digests.own},
-                                                                                {QStringLiteral("peer"), digests.peer},
-                                                                                {QStringLiteral("libc"), libc}});
+    wanted.emplace_back(QStringLiteral("howdah_site_deployment"),
+                        YamlNode::Map{{QStringLiteral("own"), digests.own},
+                                      {QStringLiteral("peer"), digests.peer},
+                                      {QStringLiteral("libc"), libc},
+                                      {QStringLiteral("as_primary"), keysOfRole(context, SiteRole::Primary)},
+                                      {QStringLiteral("as_standby"), keysOfRole(context, SiteRole::Standby)}});
 
     YamlNode &serverNode = *nodeAt(wanted, QStringLiteral("postgresql"));
     YamlNode::Map server = std::get<YamlNode::Map>(serverNode.storage());

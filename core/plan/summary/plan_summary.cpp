@@ -4,6 +4,7 @@
 #include "core/plan/new_access/new_access.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/os/disk_recipe.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/restore/clone_recipe.h"
 #include "core/plan/restore/verified_restore.h"
 #include "core/plan/summary/summary_parts.h"
@@ -88,7 +89,7 @@ QStringList failoverLines(const Project &project, const ClusterFacts &facts)
     if (project.withRole(Role::Postgres).size() < 2)
         return {};
     // An unmanaged key keeps the value of the running cluster.
-    PatroniSettings after = project.patroni;
+    PatroniSettings after = effectivePatroni(project, plannedEnvironment(project, facts));
     for (const Host *member : project.withRole(Role::Postgres)) {
         const auto host = facts.constFind(member->name);
         const std::optional<QJsonObject> config = host == facts.constEnd() ? std::nullopt : host->patroniConfig;

@@ -4,6 +4,7 @@
 #include "core/plan/recipes/company_ca_recipe.h"
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/postgres/role_sql.h"
 #include "core/plan/recipes/recipes.h"
@@ -75,7 +76,7 @@ QStringList failoverReductions(const PatroniSettings &wanted, const QJsonObject 
                      .arg(seconds);
     bool isKnown = false;
     const qint64 lag = text("maximum_lag_on_failover").toLongLong(&isKnown);
-    if (isKnown && wanted.maximumLagOnFailover > lag)
+    if (isKnown && wanted.maximumLagOnFailover > lag && wanted.synchronousMode == SynchronousMode::Off)
         lines << SummaryText::tr("maximum_lag_on_failover is raised from %1 to %2; a failover can lose more data.")
                      .arg(bytesText(lag), bytesText(wanted.maximumLagOnFailover));
     return lines;
@@ -293,7 +294,7 @@ std::vector<Reduction> reductionsOf(const PlanContext &context, const Plan &plan
             reductions.push_back({kind, line});
     };
     const QJsonObject config = presentDynamicConfig(context);
-    add(Reduction::Kind::Durability, failoverReductions(context.project.patroni, config)
+    add(Reduction::Kind::Durability, failoverReductions(plannedPatroni(context), config)
                                          + parameterReductions(context, config) + watchdogReductions(context)
                                          + redundancyReductions(context));
     add(Reduction::Kind::Retention, backupReductions(context));

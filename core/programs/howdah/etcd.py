@@ -62,6 +62,12 @@ class Etcd:
         put = {"request_put": dict(encoded(key=key, value=text), lease=lease)}
         return bool(self.call("kv/txn", {"compare": [comparison], "success": [put]}).get("succeeded"))
 
+    def delete_if(self, key: str, text: str) -> bool:
+        """False if the key has another value, or none."""
+        comparison = dict(encoded(key=key, value=text), target="VALUE", result="EQUAL")
+        body = {"compare": [comparison], "success": [{"request_delete_range": encoded(key=key)}]}
+        return bool(self.call("kv/txn", body).get("succeeded"))
+
     def update(self, deleted: List[str], written: Dict[str, str]) -> None:
         """In one transaction."""
         steps = [{"request_delete_range": encoded(key=key)} for key in deleted]

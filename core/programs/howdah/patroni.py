@@ -82,7 +82,7 @@ class Cluster(NamedTuple):
     leader: str
     members: Dict[str, Member]
     leader_lsn: int
-    synchronous_standbys: List[str]  # in lower case
+    sync_members: List[str]  # in lower case: the leader that wrote the key "sync", then its standbys
     quorum: int
     forks: Dict[int, int]  # the LSN at which each earlier timeline ends
     system: int = 0  # the system identifier
@@ -94,7 +94,9 @@ class Cluster(NamedTuple):
         return bool(self.config.get("pause"))
 
     def is_synchronous(self) -> bool:
-        return str(self.config.get("synchronous_mode")).lower() in ("true", "on", "yes", "1", "quorum")
+        """Patroni ignores the mode in a standby cluster, and until the leader has written the key "sync"."""
+        is_on = str(self.config.get("synchronous_mode")).lower() in ("true", "on", "yes", "1", "quorum")
+        return is_on and bool(self.sync_members) and not self.config.get("standby_cluster")
 
     def lowest_eligible_lsn(self) -> int:
         """What a replica needs for an automatic failover."""
@@ -122,7 +124,7 @@ def parse_status(body: Json, holds_lock: bool) -> Status:
         holds_lock=holds_lock,
         is_paused=bool(body.get("pause")),
         may_be_promoted=not (
-            tags.get("nofailover") or tags.get("failover_priority") == 0 or body.get("watchdog_failed")
+            tags.get("nofailover") or int(tags.get("failover_priority", 1)) <= 0 or body.get("watchdog_failed")
         ),
         server_version=body.get("server_version") or 0,
         timeline=body.get("timeline") or 0,
@@ -150,12 +152,13 @@ def parse_cluster(keys: Dict[str, Any]) -> Cluster:
         if key.startswith("members/") and isinstance(value, dict)
     }
     sync = keys.get("sync") or {}
+    sync_names = "%s,%s" % (sync.get("leader") or "", sync.get("sync_standby") or "")
     return Cluster(
         config=keys.get("config") or {},
         leader=keys.get("leader", ""),
         members=members,
         leader_lsn=int((keys.get("status") or {}).get("optime", 0)),
-        synchronous_standbys=(sync.get("sync_standby") or "").lower().split(","),
+        sync_members=[name for name in sync_names.lower().split(",") if name and sync.get("leader")],
         quorum=sync.get("quorum") or 0,
         forks={timeline: lsn for timeline, lsn, *_ in json.loads(keys.get("history") or "[]")},
         system=int(keys.get("initialize") or 0),

@@ -23,13 +23,9 @@ int plausibleSeconds(int seconds)
 
 QString dataLossText(const PatroniSettings &patroni, const QMap<QString, QString> &parameters)
 {
-    for (const auto &[name, value] : parameters.asKeyValueRange()) {
-        if (patroni.synchronousMode != SynchronousMode::Off && name.toLower() == u"synchronous_commit"
-            && isLocalCommit(value))
-            return FailoverText::tr("Recent commits can be lost: with synchronous_commit = %1, they do not wait for "
-                                    "the synchronous standby.")
-                .arg(value);
-    }
+    if (patroni.synchronousMode != SynchronousMode::Off && commitsLocally(parameters))
+        return FailoverText::tr("Recent commits can be lost: with synchronous_commit off or local, they do not wait "
+                                "for the synchronous standby.");
     switch (patroni.synchronousMode) {
     case SynchronousMode::On:
         return FailoverText::tr("No data is lost while a synchronous standby is available. Without one, commits exist "
@@ -52,6 +48,13 @@ QString dataLossText(const PatroniSettings &patroni, const QMap<QString, QString
 bool isLocalCommit(const QString &value)
 {
     return QStringList{"off", "false", "no", "0", "local"}.contains(value.trimmed(), Qt::CaseInsensitive);
+}
+
+bool commitsLocally(const QMap<QString, QString> &parameters)
+{
+    return std::ranges::any_of(parameters.keys(), [&](const QString &name) {
+        return name.toLower() == u"synchronous_commit" && isLocalCommit(parameters.value(name));
+    });
 }
 
 ExpectedFailover expectedFailover(const PatroniSettings &patroni, const QMap<QString, QString> &parameters)
@@ -83,6 +86,7 @@ ExpectedFailover expectedFailover(const PatroniSettings &patroni, const QMap<QSt
 QString titleOf(FailoverPreset preset)
 {
     switch (preset) {
+    case FailoverPreset::Automatic: return FailoverText::tr("Automatic");
     case FailoverPreset::Fast: return FailoverText::tr("Fast");
     case FailoverPreset::Normal: return FailoverText::tr("Normal");
     case FailoverPreset::Patient: return FailoverText::tr("Patient");
@@ -95,7 +99,8 @@ QString replicationModeText(const PatroniSettings &patroni)
 {
     if (patroni.synchronousMode == SynchronousMode::Off)
         return FailoverText::tr("asynchronous");
-    QString text = patroni.quorumCommit ? FailoverText::tr("quorum commit") : FailoverText::tr("synchronous");
+    QString text =
+        patroni.quorumCommit == QuorumCommit::On ? FailoverText::tr("quorum commit") : FailoverText::tr("synchronous");
     if (const int count = patroni.synchronousNodeCount.value_or(defaultSynchronousNodeCount); count > 1)
         text = FailoverText::tr("%1 (%2 replicas)").arg(text).arg(count);
     return patroni.synchronousMode == SynchronousMode::Strict ? FailoverText::tr("%1, strict").arg(text) : text;

@@ -21,13 +21,16 @@ struct ExpectedFailover {
     QString dataLoss;
 };
 
-/// For a cluster with an eligible replica. Patroni's default is assumed for an unmanaged value. Pure.
+/// For a cluster with an eligible replica, and its effective settings. Patroni's default is assumed for an unmanaged value. Pure.
 /// `parameters` are PostgreSQL's.
 [[nodiscard]] ExpectedFailover expectedFailover(const PatroniSettings &patroni,
                                                 const QMap<QString, QString> &parameters = {});
 
 /// With this value of synchronous_commit, a commit waits for no replica.
 [[nodiscard]] bool isLocalCommit(const QString &value);
+
+/// These PostgreSQL parameters have such a value.
+[[nodiscard]] bool commitsLocally(const QMap<QString, QString> &parameters);
 
 /// "Fast"; "Custom" for None.
 [[nodiscard]] QString titleOf(FailoverPreset preset);

@@ -29,10 +29,12 @@ PatroniSettings liveSettings(PatroniSettings wanted, const QJsonObject &config)
     wanted.failsafeMode = FailsafeMode::Unmanaged;
     if (const std::optional<bool> failsafe = postgresBool(text("failsafe_mode")))
         wanted.failsafeMode = *failsafe ? FailsafeMode::On : FailsafeMode::Off;
+    wanted.hasAutomaticTiming = false;
 
-    wanted.quorumCommit = text("synchronous_mode").toLower() == u"quorum";
+    const bool isQuorum = text("synchronous_mode").toLower() == u"quorum";
+    wanted.quorumCommit = isQuorum ? QuorumCommit::On : QuorumCommit::Off;
     wanted.synchronousNodeCount = number("synchronous_node_count");
-    const bool isSynchronous = wanted.quorumCommit || postgresBool(text("synchronous_mode")).value_or(false);
+    const bool isSynchronous = isQuorum || postgresBool(text("synchronous_mode")).value_or(false);
     const bool isStrict = postgresBool(text("synchronous_mode_strict")).value_or(false);
     const SynchronousMode waits = isStrict ? SynchronousMode::Strict : SynchronousMode::On;
     setSynchronousMode(isSynchronous ? waits : SynchronousMode::Off, wanted);
@@ -44,7 +46,7 @@ void setSynchronousMode(SynchronousMode mode, PatroniSettings &patroni)
     patroni.synchronousMode = mode;
     if (mode != SynchronousMode::Off)
         return;
-    patroni.quorumCommit = false;
+    patroni.quorumCommit = QuorumCommit::Automatic;
     patroni.synchronousNodeCount.reset();
 }
 

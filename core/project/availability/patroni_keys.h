@@ -14,7 +14,7 @@ namespace howdah {
 /// keeps the value of `wanted`. Any other absent key has Patroni's default, so it is off or unmanaged. Pure.
 [[nodiscard]] PatroniSettings liveSettings(PatroniSettings wanted, const QJsonObject &config);
 
-/// Sets the mode. Off also clears quorum commit and the number of standbys, which are not valid without it.
+/// Sets the mode. Off also resets quorum commit and the number of standbys, which are not valid without it.
 void setSynchronousMode(SynchronousMode mode, PatroniSettings &patroni);
 
 } // namespace howdah

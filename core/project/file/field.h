@@ -2,6 +2,7 @@
 
 #include "core/project/project.h"
 
+#include <algorithm>
 #include <functional>
 #include <variant>
 
@@ -37,7 +38,20 @@ struct Field {
                  std::set<Role> *, Bounded, Choice, Fields, Items>
         value;
     bool isAlwaysWritten = false;
+    bool acceptsAuto = false; ///< the word "auto" is read as if the key were omitted
 };
+
+template <typename Enum> Field::Choice oneOf(Enum &value, const std::vector<std::pair<const char *, Enum>> &words)
+{
+    QStringList known;
+    std::vector<Enum> meanings;
+    for (const auto &[word, meaning] : words) {
+        known << QLatin1String(word);
+        meanings.push_back(meaning);
+    }
+    return {known, [=, &value] { return known.value(std::ranges::find(meanings, value) - meanings.begin()); },
+            [=, &value](const QString &word) { value = meanings.at(static_cast<std::size_t>(known.indexOf(word))); }};
+}
 
 /// The whole file. `format` is the value of its first key. The result refers to both arguments.
 [[nodiscard]] Fields projectFields(Project &project, int &format);

@@ -58,6 +58,18 @@ void convertRetention(YamlValue &document)
     removeKey(document, "backup", "retain_full");
 }
 
+/// In synchronous mode, such a cluster could never fail over.
+bool lacksSynchronousStandby(const YamlValue &document)
+{
+    std::vector<YamlValue> members = valueAt(document, "hosts").items;
+    std::erase_if(members, [](const YamlValue &host) {
+        return std::ranges::count(valueAt(host, "roles").items, QStringLiteral("postgres"), &YamlValue::text) == 0;
+    });
+    const auto tagged = std::ranges::count_if(
+        members, [](const YamlValue &host) { return booleanWord(valueAt(host, "tags.nosync").text) == u"true"; });
+    return tagged > 0 && std::ssize(members) - tagged < 2;
+}
+
 /// The new defaults of these keys would restart the cluster or lock out a login, or cannot be applied to it.
 void keepFormerValues(YamlValue &document)
 {
@@ -67,6 +79,8 @@ void keepFormerValues(YamlValue &document)
             stateIfOmitted(document, repository + ".encrypt", "false");
     }
     stateIfOmitted(document, "postgres.private_databases", "false");
+    if (lacksSynchronousStandby(document))
+        stateIfOmitted(document, "patroni.synchronous_mode", "off");
     if (valueAt(document, "postgres.version").text.toInt() == 0)
         stateIfOmitted(document, "postgres.pgdg_version", "0");
     const std::vector<YamlValue> extensions = valueAt(document, "postgres.extensions").items;
@@ -89,6 +103,9 @@ YamlValue upgradeFormat1(YamlValue document, OmittedKeys omitted)
     if (omitted == OmittedKeys::FormerDefaults || !valueAt(document, "patroni.foreign.unit").text.isEmpty()) {
         stateIfOmitted(document, "patroni.failover_preset", "none");
         stateIfOmitted(document, "patroni.self_fencing", "false");
+        stateIfOmitted(document, "patroni.synchronous_mode", "off");
+        if (valueAt(document, "patroni.synchronous_mode").text != u"off")
+            stateIfOmitted(document, "patroni.quorum_commit", "false");
         stateIfOmitted(document, "backup.test.schedule", "");
         stateIfOmitted(document, "backup.test.time_limit_minutes", "7200");
     }

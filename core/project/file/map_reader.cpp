@@ -84,11 +84,8 @@ void MapReader::boolean(const QString &key, bool &into)
     const YamlValue *value = takeScalar(key, expected);
     if (value == nullptr)
         return;
-    const QString word = value->text.toLower();
-    if (word == QLatin1String("true") || word == QLatin1String("yes") || word == QLatin1String("on"))
-        into = true;
-    else if (word == QLatin1String("false") || word == QLatin1String("no") || word == QLatin1String("off"))
-        into = false;
+    if (const QString word = booleanWord(value->text); !word.isEmpty())
+        into = word == u"true";
     else
         wrongType(pathOf(key), *value, expected);
 }
@@ -203,11 +200,19 @@ void MapReader::maps(const QString &key, const std::function<void(MapReader &)> 
     }
 }
 
+bool MapReader::accept(const QString &key, const QString &word)
+{
+    const YamlValue *value = value_.find(key);
+    return value != nullptr && value->text == word && take(key) != nullptr;
+}
+
 void MapReader::choice(const QString &key, const QStringList &words, const std::function<void(const QString &)> &set)
 {
     const YamlValue *value = takeScalar(key, ReaderText::tr("one of %1").arg(words.join(QStringLiteral(", "))));
     if (value != nullptr && words.contains(value->text))
         set(value->text);
+    else if (value != nullptr && words.contains(booleanWord(value->text)))
+        set(booleanWord(value->text));
     else if (value != nullptr)
         unknownChoice(key, *value, words);
 }

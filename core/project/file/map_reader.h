@@ -49,6 +49,8 @@ public:
     void texts(const QString &key, QStringList &into);
     void textMap(const QString &key, QMap<QString, QString> &into);
 
+    /// True if the key has this value. It then counts as read.
+    bool accept(const QString &key, const QString &word);
     void choice(const QString &key, const QStringList &words, const std::function<void(const QString &)> &set);
 
     void map(const QString &key, const std::function<void(MapReader &)> &read);

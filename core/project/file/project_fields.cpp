@@ -1,7 +1,6 @@
 #include "core/project/file/field.h"
+#include "core/project/file/patroni_fields.h"
 #include "core/project/file/project_file.h"
-
-#include "core/project/availability/failover_preset.h"
 
 #include <algorithm>
 
@@ -10,18 +9,6 @@ namespace howdah {
 namespace {
 
 constexpr bool alwaysWritten = true;
-
-template <typename Enum> Field::Choice oneOf(Enum &value, const std::vector<std::pair<const char *, Enum>> &words)
-{
-    QStringList known;
-    std::vector<Enum> meanings;
-    for (const auto &[word, meaning] : words) {
-        known << QLatin1String(word);
-        meanings.push_back(meaning);
-    }
-    return {known, [=, &value] { return known.value(std::ranges::find(meanings, value) - meanings.begin()); },
-            [=, &value](const QString &word) { value = meanings.at(static_cast<std::size_t>(known.indexOf(word))); }};
-}
 
 template <typename Item> Field::Items itemsOf(std::vector<Item> &list, Fields (*fields)(Item &))
 {
@@ -190,46 +177,6 @@ Fields fieldsOf(PostgresSettings &postgres)
         {"first_leader", &postgres.firstLeader},
         {"adopted", &postgres.adopted},
         {"stop_other_servers", itemsOf(postgres.stopOtherServers, fieldsOf)},
-    };
-}
-
-/// The preset that the file names. It then states the values that differ from those of the preset.
-FailoverPreset writtenPreset(const PatroniSettings &patroni)
-{
-    const FailoverPreset preset = presetOf(patroni);
-    return preset == FailoverPreset::None && patroni.primaryStartTimeout ? FailoverPreset::Normal : preset;
-}
-
-Fields fieldsOf(PatroniSettings &patroni)
-{
-    const Field::Choice preset{
-        failoverPresetNames(),
-        [&patroni] { return failoverPresetNames().at(static_cast<int>(writtenPreset(patroni))); },
-        [&patroni](const QString &word) { applyPreset(failoverPresetNamed(word), patroni); }, true};
-    return {
-        {"rest_port", &patroni.restPort},
-        {"failover_preset", preset},
-        {"ttl", &patroni.ttl},
-        {"loop_wait", &patroni.loopWait},
-        {"retry_timeout", &patroni.retryTimeout},
-        {"primary_start_timeout", &patroni.primaryStartTimeout},
-        {"failsafe_mode",
-         oneOf(patroni.failsafeMode,
-               {{"unmanaged", FailsafeMode::Unmanaged}, {"true", FailsafeMode::On}, {"false", FailsafeMode::Off}})},
-        {"maximum_lag_on_failover", &patroni.maximumLagOnFailover},
-        {"synchronous_mode",
-         oneOf(patroni.synchronousMode,
-               {{"off", SynchronousMode::Off}, {"on", SynchronousMode::On}, {"strict", SynchronousMode::Strict}})},
-        {"quorum_commit", &patroni.quorumCommit},
-        {"self_fencing", &patroni.selfFencing},
-        {"synchronous_node_count", &patroni.synchronousNodeCount},
-        {"watchdog", oneOf(patroni.watchdog, {{"off", WatchdogMode::Off},
-                                              {"automatic", WatchdogMode::Automatic},
-                                              {"softdog", WatchdogMode::Softdog},
-                                              {"required", WatchdogMode::Required}})},
-        {"foreign", Fields{{"unit", &patroni.foreign.unit},
-                           {"data_dir", &patroni.foreign.dataDirectory},
-                           {"rest_user", &patroni.foreign.restUser}}},
     };
 }
 
@@ -477,7 +424,7 @@ Fields projectFields(Project &project, int &format)
         {"disks", fieldsOf(project.disks)},
         {"packages", fieldsOf(project.packages)},
         {"postgres", fieldsOf(project.postgres)},
-        {"patroni", fieldsOf(project.patroni)},
+        {"patroni", patroniFields(project.patroni)},
         {"etcd", fieldsOf(project.etcd)},
         {"backup", fieldsOf(project.backup)},
         {"haproxy", fieldsOf(project.haproxy)},

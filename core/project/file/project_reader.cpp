@@ -3,6 +3,7 @@
 #include "core/base/overloaded.h"
 #include "core/project/file/field.h"
 #include "core/project/file/map_reader.h"
+#include "core/project/file/patroni_fields.h"
 #include "core/project/file/project_file.h"
 
 namespace howdah {
@@ -37,6 +38,8 @@ void readFields(MapReader &map, const Fields &fields)
 {
     for (const Field &field : fields) {
         const QString key = QLatin1String(field.key);
+        if (field.acceptsAuto && map.accept(key, QStringLiteral("auto")))
+            continue;
         std::visit(Overloaded{
                        [&](QString *text) { map.text(key, *text); },
                        [&](bool *flag) { map.boolean(key, *flag); },
@@ -92,6 +95,7 @@ ProjectReading readProjectDocument(const YamlValue &document, const QString &fil
     MapReader file(document, {}, faults);
     readFields(file, fields);
     file.finish();
+    keepStatedTiming(document, project.patroni);
     ProjectReading reading{std::move(project), faults.take()};
     findHiddenMembers(reading);
     return reading;

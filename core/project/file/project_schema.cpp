@@ -92,8 +92,14 @@ QJsonObject fieldSchema(const Field &field)
 QJsonObject mapSchema(const Fields &fields)
 {
     QJsonObject properties;
-    for (const Field &field : fields)
-        properties.insert(QLatin1String(field.key), fieldSchema(field));
+    for (const Field &field : fields) {
+        QJsonObject schema = fieldSchema(field);
+        if (field.acceptsAuto) {
+            schema.remove("default");
+            schema = {{"anyOf", QJsonArray{schema, QJsonObject{{"const", "auto"}}}}, {"default", "auto"}};
+        }
+        properties.insert(QLatin1String(field.key), schema);
+    }
     return {{"type", "object"}, {"properties", properties}, {"additionalProperties", false}};
 }
 

@@ -1,5 +1,7 @@
 #include "core/project/file/yaml_value.h"
 
+#include <QStringList>
+
 #include <algorithm>
 
 namespace howdah {
@@ -32,6 +34,13 @@ YamlValue YamlValue::ofMap(std::vector<YamlEntry> entries)
     value.kind = Kind::Map;
     value.entries = std::move(entries);
     return value;
+}
+
+QString booleanWord(const QString &text)
+{
+    if (QStringList{"true", "yes", "on"}.contains(text, Qt::CaseInsensitive))
+        return QStringLiteral("true");
+    return QStringList{"false", "no", "off"}.contains(text, Qt::CaseInsensitive) ? QStringLiteral("false") : QString();
 }
 
 } // namespace howdah

@@ -44,4 +44,7 @@ struct YamlEntry {
     YamlValue value;
 };
 
+/// "true" or "false" for each way to write a Boolean value, and "" for any other text.
+[[nodiscard]] QString booleanWord(const QString &text);
+
 } // namespace howdah

@@ -42,7 +42,7 @@ void checkTiming(const PatroniSettings &patroni, Findings &findings)
                              .arg(patroni.ttl)
                              .arg(patroni.ttl / 3600)
                              .arg(patroni.ttl % 3600 / 60),
-                         Text::tr("Specify ttl in seconds, not milliseconds; the default is 30."));
+                         Text::tr("Specify ttl in seconds, not milliseconds; 20 to 60 is usual."));
 }
 
 void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findings)
@@ -57,11 +57,6 @@ void checkSynchronous(SynchronousMode mode, std::size_t members, Findings &findi
             "synchronous-members", field,
             Text::tr("strict synchronous mode with two PostgreSQL hosts: writes stop when either host is down"),
             Text::tr("Set patroni.synchronous_mode to on, or add a third PostgreSQL host."));
-    else if (mode == SynchronousMode::On && members == 1)
-        findings.warning(
-            "synchronous-members", field,
-            Text::tr("synchronous mode with one PostgreSQL host: there is no replica to act as synchronous standby"),
-            Text::tr("Add PostgreSQL hosts, or set patroni.synchronous_mode to off."));
 }
 
 void checkStandbys(const Project &project, Findings &findings)
@@ -69,7 +64,7 @@ void checkStandbys(const Project &project, Findings &findings)
     const PatroniSettings &patroni = project.patroni;
     const auto field = QStringLiteral("patroni.synchronous_node_count");
     const bool isSynchronous = patroni.synchronousMode != SynchronousMode::Off;
-    if (patroni.quorumCommit && !isSynchronous)
+    if (patroni.quorumCommit == QuorumCommit::On && !isSynchronous)
         findings.problem("synchronous-off", QStringLiteral("patroni.quorum_commit"),
                          Text::tr("quorum commit requires synchronous mode, which is off"),
                          Text::tr("Set patroni.synchronous_mode to on or strict, or turn off patroni.quorum_commit."));
@@ -77,7 +72,12 @@ void checkStandbys(const Project &project, Findings &findings)
     // Any of them may be the leader.
     const qsizetype standbys = std::max<qsizetype>(
         0, std::ranges::count_if(members, [](const Host *member) { return !member->tags.noSync; }) - 1);
-    if (isSynchronous && standbys == 0 && members.size() > 1)
+    if (patroni.synchronousMode == SynchronousMode::Strict && standbys == 0 && members.size() > 1)
+        findings.problem(
+            "synchronous-no-standby", QStringLiteral("patroni.synchronous_mode"),
+            Text::tr("too many members are tagged nosync: in strict mode, Patroni 5 would block every commit"),
+            Text::tr("Remove the tag nosync from at least two members, or turn synchronous mode off."));
+    else if (isSynchronous && standbys == 0 && members.size() > 1)
         findings.warning(
             "synchronous-no-standby", QStringLiteral("patroni.synchronous_mode"),
             Text::tr("too many members are tagged nosync: without a synchronous standby, Patroni cannot fail over"),

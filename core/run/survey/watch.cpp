@@ -126,6 +126,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     if (look == Look::Repository) {
         request.stanza = whole.stanza;
         request.history = true;
+        request.scope = project.cluster;
         request.settings = whole.settings;
     }
     return request;

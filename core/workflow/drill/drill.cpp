@@ -58,39 +58,26 @@ std::optional<Error> drillScheduleRefusal(const ClusterStatus &status)
     return std::nullopt;
 }
 
-bool isTaggedNoSync(const Project &project, const QString &member)
+std::optional<Error> drillRoleRefusal(const Drill &drill, const ClusterStatus &status)
 {
-    const Host *host = project.findHost(member);
-    return host != nullptr && host->tags.noSync;
-}
-
-std::optional<Error> drillRoleRefusal(const Drill &drill, const Project &project, const ClusterStatus &status)
-{
-    QStringList reasons;
-    bool isEligible = false;
-    for (const CandidateVerdict &verdict : candidateVerdicts(status, status.leader)) {
-        isEligible = isEligible || (verdict.can && verdict.member == drill.candidate);
-        reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
-    }
-    if (!isEligible || memberOf(status, drill.candidate)->watchdogFailed)
+    const std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader);
+    const auto candidate = std::ranges::find(verdicts, drill.candidate, &CandidateVerdict::member);
+    if (candidate == verdicts.end() || !candidate->can())
         return refusal(
             "no-candidate",
             WorkflowText::tr("cannot run a drill: no replica of %1 is ready for promotion").arg(status.cluster),
             advise(WorkflowText::tr("Check the replicas' lag and nofailover tags with %1."),
                    {taskCommand(TaskId::Status)}),
-            reasons.join(QLatin1Char('\n')));
-    const SynchronousMode mode = status.patroni.synchronousMode;
-    if (memberOf(status, status.leader)->noFailover
-        || (mode != SynchronousMode::Off && isTaggedNoSync(project, status.leader)))
+            reasonsOf(verdicts));
+    ClusterStatus after = status;
+    after.leader = drill.candidate;
+    if (isBarred(*memberOf(status, status.leader), after, Promotion::Switchover))
         return refusal("no-candidate",
                        WorkflowText::tr("cannot run a drill: %1 is tagged nofailover or nosync, and could not become "
                                         "the leader again")
                            .arg(status.leader),
                        WorkflowText::tr("Switch over to another member first."));
-    const bool hasStandbyLeft = std::ranges::any_of(status.members, [&](const MemberStatus &member) {
-        return member.name != status.leader && member.name != drill.candidate && !isTaggedNoSync(project, member.name);
-    });
-    if (mode == SynchronousMode::Strict && !hasStandbyLeft)
+    if (stopsWrites(status, drill.candidate))
         return refusal("writes-would-block",
                        WorkflowText::tr("cannot run a drill: in strict synchronous mode, writes would be blocked until "
                                         "%1 is back, because the new leader would have no synchronous standby")
@@ -109,7 +96,7 @@ std::optional<Error> drillRefusal(const Drill &drill, const Snapshot &snapshot, 
         return refused;
     if (std::optional<Error> refused = refusalOfAnyPromotion(status))
         return refused;
-    return drillRoleRefusal(drill, snapshot.project, status);
+    return drillRoleRefusal(drill, status);
 }
 
 void addCrashEffects(OperationForecast &forecast, const ClusterStatus &status)

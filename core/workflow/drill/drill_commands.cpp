@@ -6,6 +6,7 @@
 #include "core/cluster/operation/operation_parts.h"
 #include "core/project/tls_names.h"
 #include "core/tools/host_script.h"
+#include "core/workflow/temporary/temporary_change.h"
 #include "core/workflow/workflow_text.h"
 
 #include <QJsonDocument>
@@ -25,14 +26,6 @@ QString drillUnitName(const Project &project, DrillUnit unit)
 QStringList drillServerArguments(const Project &project)
 {
     return {QString::number(project.postgres.port), project.packages.repository.binDir};
-}
-
-Command selfUndoingChange(const QString &unit, std::chrono::seconds limit, const char *script, const QStringList &words)
-{
-    return Command::script(hostScript("start_drill_change.sh"),
-                           QStringList{unit, QString::number(limit.count())} + words)
-        .withInput(hostScript(script).toUtf8())
-        .within(200s);
 }
 
 /// The rest of the line that starts with the marker.
@@ -153,8 +146,8 @@ DrillResult parseDrillResult(const Result<CommandOutput> &output)
 
 Command crashMemberCommand(const Project &project, std::chrono::seconds limit)
 {
-    return selfUndoingChange(drillUnitName(project, DrillUnit::Crash), limit, "crash_member.sh",
-                             {project.patroniUnit()})
+    return startTemporaryChange({drillUnitName(project, DrillUnit::Crash), limit}, "crash_member.sh",
+                                {project.patroniUnit()})
         .request()
         .shownAs(WorkflowText::tr("send SIGKILL to every process of %1, and start it again after at most %2 s")
                      .arg(project.patroniUnit(), QString::number(limit.count())));
@@ -162,10 +155,7 @@ Command crashMemberCommand(const Project &project, std::chrono::seconds limit)
 
 Command addSynchronousStandbys(const Project &project, int count)
 {
-    constexpr auto limit = 600s;
-    return selfUndoingChange(drillUnitName(project, DrillUnit::Standbys), limit, "add_synchronous_standbys.sh",
-                             {project.cluster, QString::number(count)})
-        .shownAs(WorkflowText::tr("set synchronous_node_count to %1 for at most %2 s").arg(count).arg(limit.count()));
+    return raiseSynchronousCount({drillUnitName(project, DrillUnit::Standbys), 600s}, project.cluster, count);
 }
 
 Command stopDrillUnits(const Project &project, const std::vector<DrillUnit> &units)
@@ -173,9 +163,7 @@ Command stopDrillUnits(const Project &project, const std::vector<DrillUnit> &uni
     QStringList names;
     for (const DrillUnit unit : units)
         names << drillUnitName(project, unit);
-    return Command::script(hostScript("stop_drill_units.sh"), names)
-        .within(200s)
-        .shownAs(QStringLiteral("systemctl stop ") + names.join(QLatin1Char(' ')));
+    return stopTemporaryChanges(names);
 }
 
 } // namespace howdah

@@ -209,6 +209,7 @@ private:
         const StepRange request{switchover.step, switchover.step};
         drainReplica(plan_, request, switchover.pause.successors.first(), project_, facts_);
         pausePooler(plan_, request, switchover.pause, project_, facts_);
+        routeToNewLeader(plan_, request, switchover.pause, project_, facts_);
         if (!switchover.isConditional)
             return;
         for (auto step = plan_.steps.begin() + first; step <= position(); ++step)
@@ -255,7 +256,8 @@ private:
             if (member.name == leader_)
                 continue;
             replicas << member.name;
-            if (drill_.isCrash && !member.noFailover && member.name != drill_.candidate)
+            if (drill_.isCrash && !isBarred(member, context_.before, Promotion::Election)
+                && member.name != drill_.candidate)
                 possibleLeaders << member.name;
         }
         std::vector<Command> raise;
@@ -267,7 +269,7 @@ private:
         const auto isCandidate = [old = leader_](const ClusterStatus &now) {
             return now.isHealthy()
                    && std::ranges::any_of(candidateVerdicts(now, now.leader),
-                                          [&](const CandidateVerdict &one) { return one.can && one.member == old; });
+                                          [&](const CandidateVerdict &one) { return one.can() && one.member == old; });
         };
         appendDrillStep(plan_, leader_, "drill-candidate", WorkflowText::tr("Prepare %1 for promotion").arg(leader_),
                         raise)

@@ -1,9 +1,9 @@
 #include "core/workflow/operation/operation_change.h"
 
 #include "core/base/task_table.h"
-#include "core/cluster/alerts/what_if.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/plan/context.h"
 #include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/workflow_text.h"
@@ -61,16 +61,14 @@ bool isUndisturbedLeader(const ClusterStatus &before, const ClusterStatus &now)
 /// Patroni accepts the request, and its HA loop then drops it. Only its log has the reason.
 Error rejectedSwitchover(const Switchover &switchover, const ClusterStatus &now)
 {
-    QStringList reasons;
-    for (const CandidateVerdict &verdict : candidateVerdicts(now, now.leader)) {
-        if (!verdict.can && (switchover.candidate.isEmpty() || verdict.member == switchover.candidate))
-            reasons << QStringLiteral("%1: %2").arg(verdict.member, verdict.reason);
-    }
-    if (reasons.isEmpty())
-        reasons << WorkflowText::tr("see the Patroni log on %1").arg(now.leader);
+    std::vector<CandidateVerdict> verdicts = candidateVerdicts(now, now.leader);
+    std::erase_if(verdicts, [&](const CandidateVerdict &one) {
+        return one.can() || (!switchover.candidate.isEmpty() && one.member != switchover.candidate);
+    });
     return refusal("request-rejected",
                    WorkflowText::tr("Patroni found no healthy candidate, and %1 is still the leader (%2)")
-                       .arg(now.leader, reasons.join(QStringLiteral("; "))));
+                       .arg(now.leader, verdicts.empty() ? WorkflowText::tr("see the Patroni log on %1").arg(now.leader)
+                                                         : reasonsOf(verdicts)));
 }
 
 /// A member that keeps the leader lock while its server crashes again and again drops a failover to a replica that lags.
@@ -148,11 +146,13 @@ Change switchoverChange(const Switchover &switchover, const OperationContext &co
                         const Command &prepare, std::chrono::seconds patience)
 {
     QStringList candidates;
-    for (const Host *member : context.project.withRole(Role::Postgres)) {
-        if (switchover.candidate.isEmpty() ? member->name != context.before.leader && !member->tags.noFailover
-                                           : member->name == switchover.candidate)
-            candidates << member->name;
+    for (const MemberStatus &member : context.before.members) {
+        if (switchover.candidate.isEmpty() && member.name != context.before.leader
+            && !isBarred(member, context.before, Promotion::Switchover))
+            candidates << member.name;
     }
+    if (!switchover.candidate.isEmpty())
+        candidates << switchover.candidate;
     Change change = requestAndWait(switchover, context, title);
     change.commands.insert(change.commands.begin(), {prepare, confirmCandidate(context.project, candidates, patience)});
     change.progress = switchoverProgress;
@@ -251,7 +251,7 @@ Change awaitSwitchoverCandidate(const Project &project)
 Change switchoverIfLeader(const Project &project, const QString &member, const Secret &restPassword)
 {
     using Kind = WaitState::Kind;
-    OperationContext context{project, {}, restPassword};
+    OperationContext context{project, clusterStatus(project, {}), restPassword};
     context.before.leader = member;
     const QString title = WorkflowText::tr("Switch over from %1").arg(member);
     Change change = switchoverChange({}, context, title, prepareSwitchover(project, false), 60s);

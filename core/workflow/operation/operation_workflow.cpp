@@ -19,6 +19,7 @@
 #include "core/workflow/operation/operation_change.h"
 #include "core/workflow/operation/restart_way_back.h"
 #include "core/workflow/operation/switchover_proof.h"
+#include "core/workflow/operation/synchronous_candidate.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
@@ -243,6 +244,7 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
     Plan plan;
     addLostSlot(plan, operation_, snapshot, context.before);
     giveUpArchive(plan, operation_, context.before);
+    prepareSynchronousCandidate(plan, operation_, snapshot.project, context.before);
     struct Request {
         QString step;
         QString replica;
@@ -273,14 +275,17 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         step.wayBack = restartWayBack(turn, snapshot.project, context.before, snapshot.facts);
         requests.push_back({step.id, interruptedReplica(turn, context.before), pause});
     }
+    restoreSynchronousCount(plan, operation_, snapshot.project, context.before);
     addMemberWait(plan, operation_, snapshot, context.before);
     if (const auto *patch = std::get_if<PatchConfig>(&operation_))
         guardConfigChange(plan, *patch, snapshot.project, context.before, snapshot.facts);
     for (const Request &request : requests) {
         if (!request.replica.isEmpty())
             drainReplica(plan, {request.step, request.step}, request.replica, snapshot.project, snapshot.facts);
-        if (!request.pause.leader.isEmpty())
-            pausePooler(plan, {request.step, request.step}, request.pause, snapshot.project, snapshot.facts);
+        if (request.pause.leader.isEmpty())
+            continue;
+        pausePooler(plan, {request.step, request.step}, request.pause, snapshot.project, snapshot.facts);
+        routeToNewLeader(plan, {request.step, request.step}, request.pause, snapshot.project, snapshot.facts);
     }
     return plan;
 }

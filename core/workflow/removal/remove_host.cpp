@@ -3,6 +3,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 #include "core/plan/summary/plan_summary.h"
@@ -352,6 +353,11 @@ QStringList removalEffects(const Project &project, const RemovalOrder &order, co
         effects << WorkflowText::tr("As an exception, etcd stays: %1 remains an etcd member.").arg(host.name);
     if (!order.etcdTo.isEmpty())
         effects << WorkflowText::tr("%1 becomes an etcd member in its place.").arg(order.etcdTo);
+    if (host.has(Role::Postgres) && status.members.size() == 3
+        && synchronousModeInEffect(status) == SynchronousMode::Strict)
+        effects << WorkflowText::tr(
+            "Two members remain in strict synchronous mode, so writes stop whenever either is down. "
+            "To avoid that, set patroni.synchronous_mode to on and deploy.");
     const bool isSynchronousStandby = std::ranges::any_of(
         status.members, [&](const MemberStatus &one) { return one.name == host.name && isSynchronous(one.role); });
     if (isSynchronousStandby)

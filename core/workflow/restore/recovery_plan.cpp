@@ -144,6 +144,7 @@ private:
         case RecoveryAct::DiscardData: return {discardWorkingCopy(step.directory)};
         case RecoveryAct::RejoinEtcd:
         case RecoveryAct::AwaitQuorum:
+        case RecoveryAct::AwaitServer:
         case RecoveryAct::AwaitLeader:
         case RecoveryAct::AwaitMember: break;
         }
@@ -154,6 +155,8 @@ private:
     {
         if (step.act == RecoveryAct::AwaitQuorum)
             return waitForEtcdQuorum(project_);
+        if (step.act == RecoveryAct::AwaitServer)
+            return waitForServer(project_, step.host);
         if (step.act == RecoveryAct::AwaitLeader)
             return waitForLeader(project_, step.host, picture_.unknown);
         if (step.act == RecoveryAct::AwaitMember)

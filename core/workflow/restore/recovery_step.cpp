@@ -32,6 +32,7 @@ QString name(RecoveryAct act)
     case RecoveryAct::Checkpoint: return QStringLiteral("checkpoint");
     case RecoveryAct::RewindMember: return QStringLiteral("rewind-member");
     case RecoveryAct::DiscardData: return QStringLiteral("discard-data");
+    case RecoveryAct::AwaitServer: return QStringLiteral("await-server");
     case RecoveryAct::AwaitMember: break;
     }
     return QStringLiteral("await-member");

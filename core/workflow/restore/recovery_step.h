@@ -17,6 +17,7 @@ enum class RecoveryAct {
     RejoinEtcd,      ///< makes the host's etcd a new voter; what data it has is put aside
     RestoreSettings, ///< the last values that started, of those with which the member fails
     StartPatroni,
+    AwaitServer, ///< until it accepts connections, with or without a leader
     AwaitLeader,
     AwaitMember,
     // Of a restore alone.

@@ -117,6 +117,21 @@ Wait skipIfEtcdIsHealthy(const Project &project, const QString &host)
             }};
 }
 
+Wait waitForServer(const Project &project, const QString &member)
+{
+    return {WorkflowText::tr("PostgreSQL on %1 accepts connections").arg(member), electionLimit(project),
+            [=](const WaitInput &input) {
+                const MemberState state = reportedState(hostIn(input.facts, member));
+                if (state.acceptsConnections())
+                    return WaitState{WaitKind::Met};
+                if (state.isStarting() && input.elapsed < longestCrashRecovery)
+                    return WaitState{WaitKind::Progressing};
+                return pendingOr(
+                    input, WorkflowText::tr("PostgreSQL on %1 did not start").arg(member),
+                    advise(WorkflowText::tr("See %1."), {taskCommand(TaskId::Logs, "PROJECT %1", member)}));
+            }};
+}
+
 Wait waitForLeader(const Project &project, const QString &member, const QStringList &unreadable)
 {
     return {WorkflowText::tr("the cluster has a leader"), electionLimit(project), [=](const WaitInput &input) {

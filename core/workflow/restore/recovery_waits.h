@@ -14,5 +14,6 @@ namespace howdah {
 [[nodiscard]] Wait waitForLeader(const Project &project, const QString &member, const QStringList &unreadable);
 /// Restoring the copy can take hours. Fails if the cluster has changed meanwhile, so that the remaining steps would be wrong.
 [[nodiscard]] Wait clusterIsUnchanged(const Project &project, const RecoveryPicture &restore);
+[[nodiscard]] Wait waitForServer(const Project &project, const QString &member);
 
 } // namespace howdah

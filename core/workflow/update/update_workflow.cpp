@@ -2,6 +2,7 @@
 
 #include "core/base/pause.h"
 #include "core/base/task_table.h"
+#include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/leader_stop.h"
 #include "core/plan/context.h"
 #include "core/project/availability/member_check_names.h"
@@ -52,6 +53,11 @@ OperationForecast UpdateWorkflow::forecast(const Snapshot &snapshot, const Plan 
         return seen;
     seen.downtime = WorkflowText::tr("Writes stop for a few seconds if the leader or a load balancer must restart");
     seen.warn(leaderStopDelays(snapshot.project, snapshot.facts));
+    const ClusterStatus status = clusterStatus(snapshot.project, snapshot.facts);
+    for (const MemberStatus &member : status.members) {
+        if (member.name != status.leader && member.state.acceptsConnections())
+            addStrictStop(seen, member.name, status);
+    }
     return seen;
 }
 

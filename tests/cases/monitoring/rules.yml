@@ -271,7 +271,7 @@ groups:
   - alert: no-synchronous-standby
     expr: sum by (cluster) (howdah_postgres_synchronous_standbys{job="demo-node"} and on (cluster, host) howdah:writer{cluster="demo"}) == 0
     for: 50s
-    labels: {severity: problem }
+    labels: {severity: problem}
     annotations:
       summary: "The leader has no synchronous standby. In strict synchronous mode, all commits are blocked."
       next_step: "Run howdahctl status, and start or repair a replica that is not tagged nosync."
@@ -284,7 +284,7 @@ groups:
     for: 5m
     labels: {severity: warning}
     annotations:
-      summary: "{{ $labels.host }} is {{ $value | humanize1024 }}B behind the leader; maximum_lag_on_failover is {{ 1048576.0 | humanize1024 }}B."
+      summary: "{{ $labels.host }} is {{ $value | humanize1024 }}B behind the leader; the limit is {{ 1048576.0 | humanize1024 }}B."
       next_step: "Check the disks and network of the replica, and its long-running queries with howdahctl activity."
   - alert: replay-paused
     expr: max by (cluster, host) (patroni_xlog_paused{job="demo-patroni"}) == 1

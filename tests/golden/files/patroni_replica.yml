@@ -27,12 +27,12 @@ etcd3:
   key: /etc/howdah/prod/postgres.key
 bootstrap:
   dcs:
-    ttl: 30
+    ttl: 20
     loop_wait: 2
-    retry_timeout: 10
-    maximum_lag_on_failover: 1048576
+    retry_timeout: 5
+    maximum_lag_on_failover: 1125899906842624
     check_timeline: false
-    synchronous_mode: false
+    synchronous_mode: quorum
     synchronous_mode_strict: false
     postgresql:
       use_pg_rewind: true
@@ -103,7 +103,7 @@ bootstrap:
         - hostssl all all 10.2.0.0/16 scram-sha-256
       recovery_conf:
         restore_command: /usr/local/lib/howdah/pgbackrest-wal prod archive-get %f "%p"
-    primary_start_timeout: 25
+    primary_start_timeout: 0
     failsafe_mode: true
     ignore_slots:
       - type: logical

@@ -17,8 +17,9 @@ LiveCluster::LiveCluster()
 {
     project.cluster = "demo";
     project.backup.type = RepositoryType::Posix;
-    // A test that needs failsafe mode or restore tests adds their facts too.
+    // A test that needs failsafe mode, synchronous mode or restore tests adds their facts too.
     applyPreset(FailoverPreset::None, project.patroni);
+    project.patroni.synchronousMode = SynchronousMode::Off;
     project.backup.test.schedule.clear();
     project.monitoring.isDeclined = true;
     QJsonArray members;

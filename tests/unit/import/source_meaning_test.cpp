@@ -50,13 +50,13 @@ constexpr auto inventory = "[master]\ndb1\n[replica]\ndb2\n[all:vars]\npatroni_c
 
 TEST(SourceMeaning, SynchronousModeIsReadAsPatroniDoes)
 {
-    for (const QByteArray off : {"False", "no", "OFF", "0", "'false'", "y", "perhaps"})
+    for (const QByteArray off : {"False", "no", "OFF", "0", "'false'"})
         EXPECT_EQ(imported({dcs("synchronous_mode: " + off)}).project.patroni.synchronousMode, SynchronousMode::Off)
             << off.data();
     for (const QByteArray on : {"True", "yes", "ON", "1", "'on'", "quorum"})
         EXPECT_EQ(imported({dcs("synchronous_mode: " + on)}).project.patroni.synchronousMode, SynchronousMode::On)
             << on.data();
-    EXPECT_TRUE(imported({dcs("synchronous_mode: quorum")}).project.patroni.quorumCommit);
+    EXPECT_EQ(imported({dcs("synchronous_mode: quorum")}).project.patroni.quorumCommit, QuorumCommit::On);
 }
 
 TEST(SourceMeaning, FailoverSettingsOfTheSourceReplaceTheDefaults)

@@ -8,6 +8,7 @@ from howdah.member.probes import Activity
 from howdah.patroni import parse_cluster
 
 KEYS = {
+    "sync": {"leader": "pg1"},
     "leader": "pg1",
     "config": {"synchronous_mode": True},
     "history": '[[1, 100, "reason"], [2, 200, "reason", "time", "pg1"]]',

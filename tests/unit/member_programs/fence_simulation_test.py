@@ -27,10 +27,14 @@ def test_a_leader_is_fenced_when_it_must_be_and_never_needlessly(monkeypatch):
 
 
 @pytest.mark.parametrize("with_etcd", [False, True])
-def test_a_stall_of_all_members_causes_no_fence_even_if_the_leader_recovers_last(monkeypatch, with_etcd):
+@pytest.mark.parametrize("is_synchronous, delay", [(False, 25), (True, 12)])
+def test_a_stall_of_all_members_causes_no_fence_even_if_the_leader_recovers_last(
+    monkeypatch, with_etcd, is_synchronous, delay
+):
     for seed in range(60):
         end = 65 + seed / 12
-        schedule = Schedule([Span(10, end + seed % 25, "wal-hang")], [Span(0, 120)], end=120)
+        schedule = Schedule([Span(10, end + seed % delay, "wal-hang")], [Span(0, 120)], end=120)
+        schedule.is_synchronous = is_synchronous
         schedule.stalls = {name: [Span(10, end)] for name in REPLICAS}
         schedule.obstacles = [Span(10, end, "etcd")] * with_etcd
         assert Simulation(schedule, seed).fence_time(monkeypatch) is None, seed

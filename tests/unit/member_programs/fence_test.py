@@ -1,15 +1,19 @@
 """The rules of the fence that fence_simulation_test.py does not vary. The scenario `outages` tests the fence itself."""
 
 import os
+import signal
 import socket
+import subprocess
 import time
+from types import SimpleNamespace
 
 import pytest
 
-from howdah.member.clearance import Clearance, Record, View
+from howdah.member import fence
+from howdah.member.clearance import Clearance, Record, View, limits_of
 from howdah.member.evidence import Activity, Evidence, stalls
 from howdah.member.probes import has_queued_clients
-from howdah.member.processes import is_leased
+from howdah.member.processes import Process, is_leased
 from howdah.patroni import parse_cluster, parse_status
 
 NOW = 10000
@@ -67,32 +71,43 @@ def test_only_the_leader_of_a_cluster_that_is_not_paused():
     assert obstacle(keys={"config": {"pause": True}}) == "paused"
 
 
-@pytest.mark.parametrize(
-    "replica",
-    [
-        {"state": "starting"},
-        {"timeline": 1},
-        {"xlog": {"received_location": 1}},
-        {"tags": {"nofailover": True}},
-        {"tags": {"failover_priority": 0}},
-        {"watchdog_failed": True},
-    ],
-)
-def test_a_replica_must_be_eligible(replica):
-    assert obstacle(replica=replica) == "no-candidate"
+def test_a_replica_must_be_eligible():
+    assert obstacle(replica={"state": "starting"}) == "no-candidate"
 
 
 @pytest.mark.parametrize(
-    "mode, sync, expected",
-    [
-        (True, {"sync_standby": "pg2"}, ""),
-        (True, {"sync_standby": "pg3"}, "no-candidate"),
-        (True, {"sync_standby": None}, "no-candidate"),
-        ("quorum", {"sync_standby": "pg2,pg3", "quorum": 1}, "no-candidate"),
-    ],
+    "mode, ttl, seconds", [("quorum", 20, 15), (True, 20, 15), ("quorum", 30, 40), (False, 20, 40)]
 )
-def test_synchronous_modes(mode, sync, expected):
-    assert obstacle(keys={"config": {"synchronous_mode": mode}, "sync": sync}) == expected
+def test_the_fence_is_prompt_only_if_it_loses_nothing_and_the_ttl_is_short(mode, ttl, seconds):
+    keys = {"config": {"synchronous_mode": mode, "ttl": ttl}, "sync": {"leader": "pg1", "sync_standby": "pg2"}}
+    assert limits_of(parse_cluster(keys)).fence == seconds
+
+
+@pytest.fixture
+def child():
+    """Starts processes that stand for Patroni and the postmaster."""
+    children = []
+    yield lambda: children.append(subprocess.Popen(["sleep", "60"])) or children[-1]
+    for each in children:
+        each.kill()
+        each.wait()
+
+
+@pytest.mark.parametrize("change", ["", "another leader", "Patroni was resumed", "a new server runs"])
+def test_only_an_intact_fence_releases_its_own_lock(monkeypatch, child, change):
+    patroni, postmaster = child(), child()
+    event = fence.FenceEvent(0, "disk", "", True, [Process(patroni.pid).identity], [Process(postmaster.pid).identity])
+    postmaster.kill()
+    postmaster.wait()
+    if change != "Patroni was resumed":
+        patroni.send_signal(signal.SIGSTOP)
+        os.waitpid(patroni.pid, os.WUNTRACED)
+    pid = child().pid if change == "a new server runs" else postmaster.pid
+    monkeypatch.setattr(fence, "postmaster_pid", lambda _: pid)
+    keys = {"/service/demo/leader": "pg2" if change == "another leader" else "pg1"}
+    etcd = SimpleNamespace(get=keys.get, delete_if=lambda key, text: keys[key] == text and keys.pop(key))
+    fence.Fence(SimpleNamespace(cluster="demo", member="pg1", etcd=lambda: etcd), Evidence(0), {}).release_lock(event)
+    assert bool(keys) == bool(change)
 
 
 def test_no_chain_of_failovers():

@@ -35,6 +35,7 @@ class Schedule:
     obstacles: list = field(default_factory=list)  # pause, operation or etcd
     slow_queries: list = field(default_factory=list)
     end: float = 0
+    is_synchronous: bool = False  # with ttl 20
 
     def blocks_clients(self, time):
         fault = span_at(self.faults, time)
@@ -44,9 +45,10 @@ class Schedule:
 
 def random_schedule(seed):
     chance = random.Random(seed)
-    schedule, start = Schedule(), chance.uniform(6, 12)
+    schedule, start = Schedule(is_synchronous=seed % 2 == 1), chance.uniform(6, 12)
+    lengths = (5, 60) if schedule.is_synchronous else (20, 100)
     for _ in range(chance.choice((1, 1, 1, 2))):
-        length = chance.uniform(305, 330) if chance.random() < 0.04 else chance.uniform(20, 100)
+        length = chance.uniform(305, 330) if chance.random() < 0.04 else chance.uniform(*lengths)
         kind = chance.choice(
             ["wal-hang"] * 6 + ["wal-error", "tablespace-hang", "postmaster-hang", "server-hang", "slow-probe"]
         )
@@ -85,17 +87,20 @@ def needless(schedule, time):
     fault = span_at(schedule.faults, time) or span_at(schedule.faults, time - 1)
     if not fault or fault.kind == "slow-probe":
         return "the leader is healthy"
-    was_blocked = all(schedule.blocks_clients(time - age) for age in range(1, 30))
-    if time - fault.start < (40 if was_blocked or fault.kind == "wal-error" else 300):
+    fence, blocked, healthy, silent = (15, 10, 12, 19) if schedule.is_synchronous else (40, 30, 30, 35)
+    was_blocked = all(schedule.blocks_clients(time - age) for age in range(1, blocked))
+    if time - fault.start < (fence if was_blocked or fault.kind == "wal-error" else 300):
         return "too early"
     if any(span.start < time - 0.1 and min(time, fault.end) < span.end for span in schedule.obstacles):
         return "the fault has not outlasted an obstacle"
 
     def is_candidate(name):
-        was_stalled = any(max(span.start + 15, time - 30) < min(span.end, time - 5) for span in schedule.stalls[name])
-        return not was_stalled and not any(span.start + 35 < time < span.end for span in schedule.dead_checks[name])
+        was_stalled = any(
+            max(span.start + 15, time - healthy) < min(span.end, time - 5) for span in schedule.stalls[name]
+        )
+        return not was_stalled and not any(span.start + silent < time < span.end for span in schedule.dead_checks[name])
 
-    return "" if any(map(is_candidate, REPLICAS)) else "no replica has been healthy for 30 s"
+    return "" if any(map(is_candidate, REPLICAS)) else "no replica has been healthy for long enough"
 
 
 def deadline(schedule):
@@ -106,7 +111,7 @@ def deadline(schedule):
             [fault.start] + [span.end for span in troubles + schedule.writes if span.end > fault.start]
         ):
             is_urgent = schedule.blocks_clients(begin) or fault.kind == "wal-error"
-            end = begin + (52 if is_urgent else 312)
+            end = begin + ((27 if schedule.is_synchronous else 52) if is_urgent else 312)
             replicas = [schedule.stalls[name] + schedule.dead_checks[name] for name in REPLICAS]
             has_candidate = any(not overlaps(spans, begin - 15, end) for spans in replicas)
             if fault.kind != "slow-probe" and end < fault.end and has_candidate and not overlaps(troubles, begin, end):

@@ -18,6 +18,7 @@ from schedules import REPLICAS, span_at
 
 REPLICA_STATUS = Status(state="running", role="replica", may_be_promoted=True, timeline=1)
 KEYS = {"leader": "pg1", **{"members/" + name: {"timeline": 1} for name in ("pg1", *REPLICAS)}}
+SYNC = {"leader": "pg1", "sync_standby": "pg2,pg3"}
 
 
 class Fenced(Exception):
@@ -65,7 +66,8 @@ class Simulation:
             self.run_until(self.now + self.chance.uniform(0, 9))
             raise ConnectionError
         if directory.startswith("/service/"):
-            return dict(KEYS, config={"pause": bool(self.has_obstacle("pause"))})
+            config = {"synchronous_mode": self.schedule.is_synchronous, "ttl": 20}
+            return dict(KEYS, config=dict(config, pause=bool(self.has_obstacle("pause"))), sync=SYNC)
         return dict(self.records)
 
     def put(self, key, text):

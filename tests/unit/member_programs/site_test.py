@@ -56,6 +56,13 @@ class Fence(unittest.TestCase):
     def configure(self, config):
         self.site.etcd.put("/service/east/config", json.dumps(config))
 
+    def test_the_timing_follows_a_change_of_role(self):
+        roles = {"as_primary": {"ttl": 20}, "as_standby": {"ttl": 30}}
+        self.configure(dict(STANDBY, ttl=45, howdah_site_deployment=roles))
+        self.assertEqual(self.site.edit(lambda config: config.update(pause=True))["ttl"], 45)
+        self.assertEqual(self.site.edit(lambda config: config.pop("standby_cluster"))["ttl"], 20)
+        self.assertEqual(self.site.edit(lambda config: config.update(STANDBY))["ttl"], 30)
+
     def pre_promote(self, other, sleep=Waits):
         with mock.patch.object(self.site, "ask_peer", return_value=other), mock.patch("time.sleep", side_effect=sleep):
             try:

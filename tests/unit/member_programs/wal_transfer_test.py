@@ -1,11 +1,15 @@
 """archive_command and restore_command."""
 
 import fcntl
+import os
 import struct
 import subprocess
+import unittest.mock
 
 from howdah.member import timelines
+from howdah.member.stream_mark import gets_all_by_streaming
 from howdah.member.wal_directory import Wal
+from howdah.patroni import parse_cluster
 from wal_fixture import WalFixture, segment
 
 
@@ -22,6 +26,41 @@ class WalTransfer(WalFixture):
             self.assertEqual(self.call("archive-push", "pg_wal/" + segment(number)), 0)
         self.assertEqual([self.get(segment(number)) for number in range(1, 7)], [f"WAL {n}" for n in range(1, 6)] + [1])
         self.assertEqual((self.root / "python-calls").read_text(), f"{[segment(1)]}\n{[segment(6)]}\n")
+
+    def test_the_archive_is_skipped_only_while_this_server_has_a_current_mark(self):
+        self.enterContext(unittest.mock.patch.dict(os.environ, HOWDAH_RUN=str(self.root)))
+        self.put("data/postmaster.pid", "77\n")
+        self.put("repository/" + segment(1), "WAL")
+        for mark, expected in (("77 9999999999\n", 1), ("77 1\n", "WAL"), ("78 9999999999\n", "WAL"), ("", "WAL")):
+            self.put("member_check_demo/streaming", mark)
+            self.assertEqual(self.get(segment(1)), expected, mark)
+
+    def test_a_marked_standby_still_looks_up_a_history_file_that_it_lacks(self):
+        self.enterContext(unittest.mock.patch.dict(os.environ, HOWDAH_RUN=str(self.root)))
+        self.put("data/postmaster.pid", "77\n")
+        self.put("member_check_demo/streaming", "77 9999999999\n")
+        self.put("data/pg_wal/00000002.history", "two")
+        self.put("repository/00000003.history", "three")
+        signal_file = self.put("data/standby.signal", "")
+        statuses = [self.call("archive-get", f"0000000{n}.history", "pg_wal/RECOVERYHISTORY") for n in (2, 3)]
+        signal_file.unlink()  # the promotion's request makes Python hold the received WAL
+        self.call("archive-get", "00000002.history", "pg_wal/RECOVERYHISTORY")
+        self.assertEqual(statuses, [1, 0])
+        self.assertEqual((self.root / "python-calls").read_text(), "['00000003.history']\n['00000002.history']\n")
+
+    def test_only_a_synchronous_standby_of_a_leader_is_marked(self):
+        config = {"synchronous_mode": "quorum", "maximum_lag_on_failover": 1 << 50}
+        keys = {"leader": "pg1", "config": config, "status": {"optime": 1 << 30}}
+        keys["sync"] = {"leader": "pg1", "sync_standby": "pg2"}
+        self.assertEqual(
+            [gets_all_by_streaming(parse_cluster(keys), name) for name in ("pg1", "pg2", "pg3")], [False, True, False]
+        )
+        for change in (
+            {"leader": ""},
+            {"config": {"synchronous_mode": True}},
+            {"config": dict(config, synchronous_mode=False)},
+        ):
+            self.assertFalse(gets_all_by_streaming(parse_cluster(keys | change), "pg2"), change)
 
     def test_without_python_pgbackrest_is_called_directly(self):
         self.assertEqual(self.call("check"), 0)

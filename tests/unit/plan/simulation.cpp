@@ -1,6 +1,7 @@
 #include "tests/unit/plan/simulation.h"
 
 #include "core/plan/context.h"
+#include "core/platform/platform.h"
 #include "core/tools/host_script.h"
 #include "tests/unit/plan/simulated_config.h"
 #include "tests/unit/plan/simulated_firewall.h"
@@ -214,10 +215,14 @@ void Simulation::runScript(const Step &step, const Command &command)
     }
 }
 
-void Simulation::aptInstall(HostFacts &host, const QString &shown, const QStringList &args)
+void Simulation::aptInstall(HostFacts &host, const QString &shown, const QStringList &args) const
 {
     for (const QString &name : args)
         host.installed.insert(name, simulatedVersion(name));
+    if (const Result<Platform> platform = platformFor(project, host.os);
+        platform && platform->source == PackageSource::Distribution && args.contains("patroni")
+        && platform->ownVersions.contains(Component::Patroni))
+        host.installed.insert("patroni", platform->ownVersions.value(Component::Patroni).toString());
     if (shown.contains(QRegularExpression("postgresql-\\d")))
         host.installed.insert("postgresql-common", "1.0");
 }

@@ -43,7 +43,7 @@ private:
     bool usesRepository(const Step &step, const Command &command, const QStringList &args);
     void runScript(const Step &step, const Command &command);
     void runProgram(const Step &step, const Command &command);
-    static void aptInstall(HostFacts &host, const QString &shown, const QStringList &args);
+    void aptInstall(HostFacts &host, const QString &shown, const QStringList &args) const;
     static void dnf(HostFacts &host, const QStringList &argv);
     void writeFiles(HostFacts &host, const Command &command);
     void makeDirectory(HostFacts &host, const Command &command);

@@ -27,7 +27,7 @@ protected:
     QString aliceStrengthensTheCluster()
     {
         alice.project.backup.retainDays = 35;
-        alice.project.patroni.synchronousMode = SynchronousMode::On;
+        alice.project.patroni.synchronousMode = SynchronousMode::Strict;
         return recordAs(alice, "alice");
     }
 
@@ -62,7 +62,7 @@ TEST_F(StaleFiles, AnOldCopyIsRefusedWithWhoChangedWhat)
     const Error error = refusal();
     EXPECT_EQ(error.code, ErrorCode::staleFiles);
     for (const char *text : {"revision 2, by alice@laptop", "backup.retain_days: 35 (your project: default)",
-                             "patroni.synchronous_mode: on", "revision 3", "secret database-owner/app"})
+                             "patroni.synchronous_mode: strict", "revision 3", "secret database-owner/app"})
         EXPECT_TRUE(error.evidence.contains(text)) << text << " in " << error.evidence.toStdString();
     EXPECT_FALSE(error.evidence.contains("work_mem"));
     EXPECT_TRUE(error.hint.contains("--with-secrets"));

@@ -109,6 +109,7 @@ FakeCluster::FakeCluster() : project(newProject())
 {
     qputenv("XDG_DATA_HOME", data_.path().toUtf8());
     project.cluster = "demo";
+    project.patroni.synchronousMode = SynchronousMode::Off; // as the roles of its members say
     project.backup.type = RepositoryType::Posix;
     project.backup.path = "/srv/backups";
     for (const char *name : {"pg1", "pg2", "pg3"}) {

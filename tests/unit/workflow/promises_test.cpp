@@ -36,6 +36,7 @@ TEST(Promises, TheKitAndTheDeploymentRecordDescribeTheSameCluster)
     // The kit gets the new defaults, and the record keeps the values that ran.
     applyPreset(FailoverPreset::None, shared.patroni);
     shared.patroni.selfFencing = false;
+    shared.patroni.synchronousMode = SynchronousMode::Off;
     shared.backup.test.schedule.clear();
     shared.backup.test.timeLimitMinutes = 7200;
     EXPECT_TRUE(record->project == shared);

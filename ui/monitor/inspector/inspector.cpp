@@ -366,7 +366,7 @@ void Inspector::showLag(const ClusterPicture &picture, const ClusterMonitor &mon
     const MemberView *member = picture.member(host_);
     lagSection_->setVisible(member != nullptr && !member->leads);
     if (member != nullptr)
-        lag_->setHistory(monitor.lagHistory(host_), monitor.status().patroni.maximumLagOnFailover, now);
+        lag_->setHistory(monitor.lagHistory(host_), monitor.status().lagLimit, now);
 }
 
 void Inspector::showPending(const ClusterPicture &picture, const MonitoredHost &seen)
@@ -419,7 +419,7 @@ void Inspector::showLoss(const ClusterPicture &picture, const ClusterMonitor &mo
     std::vector<FactRow> rows;
     for (const CandidateVerdict &candidate : loss.candidates)
         rows.push_back(
-            {candidate.member, candidate.can ? tr("can be promoted") : tr("not eligible: %1").arg(candidate.reason)});
+            {candidate.member, candidate.can() ? tr("can be promoted") : tr("not eligible: %1").arg(candidate.reason)});
     candidates_->setRows(rows);
 }
 

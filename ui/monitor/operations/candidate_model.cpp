@@ -10,7 +10,7 @@ namespace howdah::ui {
 
 CandidateModel::Row CandidateModel::rowFor(const MemberView &member, const CandidateVerdict &verdict) const
 {
-    Row row{member, verdict.can, State::Ok, {}};
+    Row row{member, verdict.can(), State::Ok, {}};
     if (!member.listed) {
         row.can = false;
         row.state = State::Unknown;
@@ -36,7 +36,9 @@ void CandidateModel::follow(const ClusterMonitor &monitor, qint64 now)
 {
     const ClusterPicture picture = pictureOf(monitor, now);
     std::vector<Row> rows;
-    for (const CandidateVerdict &verdict : candidateVerdicts(monitor.status(), picture.leader)) {
+    for (const CandidateVerdict &verdict :
+         candidateVerdicts(monitor.status(), picture.leader,
+                           purpose_ == Purpose::Switchover ? Promotion::Switchover : Promotion::Election)) {
         if (const MemberView *member = picture.member(verdict.member))
             rows.push_back(rowFor(*member, verdict));
     }

@@ -4,6 +4,7 @@
 #include "core/cluster/config/config_drift.h"
 #include "core/cluster/config/config_effect.h"
 #include "core/cluster/config/dynamic_config.h"
+#include "core/facts/postgres/running_versions.h"
 #include "core/project/secret_parameters.h"
 #include "core/workflow/operation/config_guard.h"
 #include "core/workflow/operation/operation_workflow.h"
@@ -158,8 +159,9 @@ Run *ConfigDialog::start(ComparedPlan plan, const Consent &consent)
             [run, &owner = workspace(), changes = std::get<PatchConfig>(operation()).changes,
              after = configFromText(editor_->toPlainText(), before_).value_or(QJsonObject())] {
                 if (run->end().value_or(RunEnd()).hasSucceeded())
-                    owner.recordInProject(tr("Copy the configuration into the project"),
-                                          [&](Project &project) { takeIntoProject(project, changes, after); });
+                    owner.recordInProject(tr("Copy the configuration into the project"), [&](Project &project) {
+                        takeIntoProject(project, changes, after, oldestRunningPatroni(owner.monitor.facts()));
+                    });
             });
     return run;
 }

@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/drift_dialog.h"
 
+#include "core/facts/postgres/running_versions.h"
 #include "core/plan/planner.h"
 #include "core/project/secret_parameters.h"
 #include "core/run/survey/survey.h"
@@ -111,7 +112,9 @@ void DriftDialog::refresh()
     const QMap<QString, QString> deployed = deployedParameters(workspace_.document.project(), hosts_);
     const std::optional<QJsonObject> config = dynamicConfigOf(workspace_.monitor);
     const SettingsSeen seen = settingsSeen(workspace_.monitor.facts());
-    items_ = config ? configDrift(workspace_.document.project(), *config, deployed) : std::vector<DriftItem>{};
+    items_ = config ? configDrift(workspace_.document.project(), *config, deployed,
+                                  oldestRunningPatroni(workspace_.monitor.facts()))
+                    : std::vector<DriftItem>{};
     for (DriftItem &item : serverDrift(workspace_.document.project(), seen))
         items_.push_back(std::move(item));
     headline_->setText(!config ? tr("Could not read the configuration from any member.")

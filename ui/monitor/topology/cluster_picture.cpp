@@ -157,7 +157,7 @@ MemberView memberOf(const ClusterMonitor &monitor, const MemberStatus &status, q
     view.lagTime = status.replayDelay;
     if (status.sessions && host.facts && host.facts->live)
         view.sessions = std::max(0, *status.sessions - host.facts->live->ownSessions);
-    view.lagOverLimit = view.lag && *view.lag > monitor.status().patroni.maximumLagOnFailover;
+    view.lagOverLimit = view.lag && *view.lag > monitor.status().lagLimit;
     view.pendingRestart = status.pendingRestart;
     view.restartsAt = status.restartsAt;
     if (host.facts) {

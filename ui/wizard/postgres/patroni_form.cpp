@@ -1,3 +1,4 @@
+#include "core/project/availability/effective_patroni.h"
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
 #include "ui/widgets/forms/size_field.h"
@@ -19,19 +20,31 @@ QSpinBox *secondsField()
     return box;
 }
 
-/// The box's minimum stands for "unmanaged".
-void bindOptional(QSpinBox *box, const QString &field, const QString &step, std::optional<int> PatroniSettings::*value,
-                  FieldBindings &bindings)
+/// The box shows the effective value. An optional one is "unmanaged" at the box's minimum.
+template <typename Value>
+void bindNumber(QSpinBox *box, const QString &field, const QString &step, Value PatroniSettings::*value,
+                FieldBindings &bindings)
 {
-    box->setSpecialValueText(PostgresPage::tr("Not managed"));
-    box->setMaximumWidth(170);
-    bindings.follow(box, [box, value](const Project &project) {
+    constexpr bool isOptional = !std::is_same_v<Value, int>;
+    if constexpr (isOptional) {
+        box->setSpecialValueText(PostgresPage::tr("Not managed"));
+        box->setMaximumWidth(170);
+    }
+    const bool isTime = field != u"patroni.synchronous_node_count";
+    bindings.follow(box, [=](const Project &project) {
         const QSignalBlocker quiet(box);
-        box->setValue((project.patroni.*value).value_or(box->minimum()));
+        const PatroniSettings shown = isTime ? effectivePatroni(project) : project.patroni;
+        box->setValue(std::optional<int>(shown.*value).value_or(box->minimum()));
     });
     QObject::connect(box, &QSpinBox::valueChanged, &bindings, [=, &bindings](int number) {
         bindings.edit(box, step, field, [=](Project &project) {
-            project.patroni.*value = number == box->minimum() ? std::nullopt : std::optional(number);
+            if (isTime)
+                fixTiming(project);
+            project.patroni.*value = number;
+            if constexpr (isOptional) {
+                if (number == box->minimum())
+                    (project.patroni.*value).reset();
+            }
         });
     });
 }
@@ -43,8 +56,8 @@ void addCrashFields(Form *form, FieldBindings &bindings)
     form->addField(QStringLiteral("patroni.primary_start_timeout"), PostgresPage::tr("Start timeout"), start,
                    PostgresPage::tr("primary_start_timeout: how long a crashed leader may take to restart before a "
                                     "failover. Patroni’s default is 300 s."));
-    bindOptional(start, QStringLiteral("patroni.primary_start_timeout"),
-                 PostgresPage::tr("Change primary_start_timeout"), &PatroniSettings::primaryStartTimeout, bindings);
+    bindNumber(start, QStringLiteral("patroni.primary_start_timeout"), PostgresPage::tr("Change primary_start_timeout"),
+               &PatroniSettings::primaryStartTimeout, bindings);
 
     auto *failsafe = new QComboBox;
     failsafe->addItem(PostgresPage::tr("Not managed"), static_cast<int>(FailsafeMode::Unmanaged));
@@ -75,12 +88,16 @@ void addStandbyFields(Form *form, FieldBindings &bindings)
     form->addField(
         QStringLiteral("patroni.synchronous_node_count"), PostgresPage::tr("Synchronous standbys"), count,
         PostgresPage::tr("In synchronous mode: how many replicas confirm a commit. Patroni’s default is 1."));
-    bindOptional(count, QStringLiteral("patroni.synchronous_node_count"),
-                 PostgresPage::tr("Change synchronous_node_count"), &PatroniSettings::synchronousNodeCount, bindings);
+    bindNumber(count, QStringLiteral("patroni.synchronous_node_count"),
+               PostgresPage::tr("Change synchronous_node_count"), &PatroniSettings::synchronousNodeCount, bindings);
 
-    auto *quorum = new QCheckBox(PostgresPage::tr("The fastest replicas confirm a commit"));
+    auto *quorum = new QComboBox;
+    quorum->addItem(PostgresPage::tr("Automatic"), static_cast<int>(QuorumCommit::Automatic));
+    quorum->addItem(PostgresPage::tr("On"), static_cast<int>(QuorumCommit::On));
+    quorum->addItem(PostgresPage::tr("Off"), static_cast<int>(QuorumCommit::Off));
+    quorum->setMaximumWidth(170);
     form->addField(QStringLiteral("patroni.quorum_commit"), PostgresPage::tr("Quorum commit"), quorum,
-                   PostgresPage::tr("In synchronous mode, with Patroni %1 or later.")
+                   PostgresPage::tr("The fastest replicas confirm a commit. Requires Patroni %1 or later.")
                        .arg(oldestPatroniForQuorumCommit().toString()));
     bindings.bind(
         quorum, QStringLiteral("patroni.quorum_commit"), PostgresPage::tr("Change quorum commit"),
@@ -90,7 +107,7 @@ void addStandbyFields(Form *form, FieldBindings &bindings)
     bindings.follow([count, quorum](const Project &project) {
         const bool isSynchronous = project.patroni.synchronousMode != SynchronousMode::Off;
         count->setEnabled(isSynchronous || project.patroni.synchronousNodeCount.has_value());
-        quorum->setEnabled(isSynchronous || project.patroni.quorumCommit);
+        quorum->setEnabled(isSynchronous || project.patroni.quorumCommit == QuorumCommit::On);
     });
 }
 
@@ -129,6 +146,8 @@ void addSynchronousModeField(Form *form, FieldBindings &bindings)
 void addFailoverPresetField(Form *form, FormPage &page, FieldBindings &bindings)
 {
     auto *presets = new QComboBox;
+    presets->addItem(PostgresPage::tr("Automatic: fast if replication is synchronous"),
+                     static_cast<int>(FailoverPreset::Automatic));
     for (const FailoverPreset preset : {FailoverPreset::Fast, FailoverPreset::Normal, FailoverPreset::Patient})
         presets->addItem(presetChoiceText(preset), static_cast<int>(preset));
     presets->addItem(titleOf(FailoverPreset::None), static_cast<int>(FailoverPreset::None));
@@ -150,8 +169,10 @@ void addFailoverPresetField(Form *form, FormPage &page, FieldBindings &bindings)
 void addFailoverFields(Form *form, FieldBindings &bindings)
 {
     auto *lag = new SizeField;
-    form->addField(QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Maximum lag on failover"), lag,
-                   PostgresPage::tr("A replica with more lag is not promoted automatically."));
+    form->addField(
+        QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Maximum lag on failover"), lag,
+        PostgresPage::tr(
+            "A replica with more lag is not promoted automatically. In synchronous mode, 1 MiB sets no limit."));
     bindings.bind(
         lag, QStringLiteral("patroni.maximum_lag_on_failover"), PostgresPage::tr("Change the maximum lag"),
         [](auto &project) -> auto & { return project.patroni.maximumLagOnFailover; });
@@ -159,23 +180,19 @@ void addFailoverFields(Form *form, FieldBindings &bindings)
     QSpinBox *ttl = secondsField();
     form->addField(QStringLiteral("patroni.ttl"), PostgresPage::tr("Leader lock TTL"), ttl,
                    PostgresPage::tr("ttl: the leader lock expires if it is not renewed within this time."));
-    bindings.bind(
-        ttl, QStringLiteral("patroni.ttl"), PostgresPage::tr("Change ttl"),
-        [](auto &project) -> auto & { return project.patroni.ttl; });
+    bindNumber(ttl, QStringLiteral("patroni.ttl"), PostgresPage::tr("Change ttl"), &PatroniSettings::ttl, bindings);
 
     QSpinBox *loop = secondsField();
     form->addField(QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Loop interval"), loop,
                    PostgresPage::tr("loop_wait: how often the leader renews its lock."));
-    bindings.bind(
-        loop, QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Change loop_wait"),
-        [](auto &project) -> auto & { return project.patroni.loopWait; });
+    bindNumber(loop, QStringLiteral("patroni.loop_wait"), PostgresPage::tr("Change loop_wait"),
+               &PatroniSettings::loopWait, bindings);
 
     QSpinBox *retry = secondsField();
     form->addField(QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Retry timeout"), retry,
                    PostgresPage::tr("retry_timeout: shorter etcd or network outages do not demote the leader."));
-    bindings.bind(
-        retry, QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Change retry_timeout"),
-        [](auto &project) -> auto & { return project.patroni.retryTimeout; });
+    bindNumber(retry, QStringLiteral("patroni.retry_timeout"), PostgresPage::tr("Change retry_timeout"),
+               &PatroniSettings::retryTimeout, bindings);
 
     addCrashFields(form, bindings);
     addSelfFencingField(form, bindings);

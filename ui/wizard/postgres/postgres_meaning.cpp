@@ -1,5 +1,6 @@
 #include "ui/wizard/postgres/postgres_meaning.h"
 
+#include "core/project/availability/effective_patroni.h"
 #include "core/project/availability/expected_failover.h"
 #include "ui/widgets/text.h"
 #include "ui/wizard/postgres/postgres_page.h"
@@ -51,14 +52,14 @@ Meaning leaderDies(const Project &project)
         return {PostgresPage::tr("If the leader fails"),
                 PostgresPage::tr("There is no replica to fail over to. Reads and writes stop until the host is back."),
                 State::Warning};
-    const ExpectedFailover expected = expectedFailover(project.patroni);
+    const ExpectedFailover expected = expectedFailover(effectivePatroni(project));
     return {PostgresPage::tr("Downtime on failover (RTO)"), expected.hostLoss + QLatin1Char(' ') + expected.crash, {}};
 }
 
 Meaning lostWrites(const Project &project)
 {
     return {PostgresPage::tr("Data loss on failover (RPO)"),
-            expectedFailover(project.patroni, project.postgres.parameters).dataLoss,
+            expectedFailover(effectivePatroni(project), project.postgres.parameters).dataLoss,
             {},
             true};
 }

@@ -8,6 +8,7 @@
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/haproxy/shared_balancer.h"
 #include "core/plan/recipes/patroni/access_rules.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/service_trial.h"
 #include "core/plan/recipes/tls_files.h"
 #include "core/plan/recipes/unread_settings.h"
@@ -95,7 +96,8 @@ QByteArray configText(const PlanContext &context, const Host &host, const Haprox
         {QStringLiteral("metrics_port"),
          exportsMetrics(project) ? QString::number(project.monitoring.ports.haproxy) : QString()},
     };
-    const SessionCheck check = sessionCheck(project.patroni.ttl, project.patroni.loopWait);
+    const PatroniSettings patroni = plannedPatroni(context, SiteRole::Primary); // a site is promoted without a reload
+    const SessionCheck check = sessionCheck(patroni.ttl, patroni.loopWait);
     values.text.insert(QStringLiteral("check_timeout"), QString::number(check.timeout));
     values.text.insert(QStringLiteral("retry_delay"), QString::number(check.retryDelay));
     const qint64 lag = project.haproxy.maximumReplicaLag;

@@ -4,6 +4,7 @@
 #include "core/facts/host/upstream_version.h"
 #include "core/facts/postgres/running_versions.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/restore/clone_recipe.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/availability/pooler.h"
@@ -81,7 +82,7 @@ ProgramLimits patroniLimits(const PlanContext &context, const Host &member)
         limits.least.push_back(postgresLimit(oldestPatroniFor(firstCheckedPostgres), postgres));
     if (hasPeerSite(context.project))
         limits.least.push_back(settingLimit(QVersionNumber(4), "peer_site", "{}"));
-    if (patroni.quorumCommit)
+    if (plannedPatroni(context).quorumCommit == QuorumCommit::On)
         limits.least.push_back(settingLimit(oldestPatroniForQuorumCommit(), "patroni.quorum_commit", "false"));
     if (patroni.failsafeMode == FailsafeMode::On)
         limits.least.push_back(settingLimit(QVersionNumber(3), "patroni.failsafe_mode", "unmanaged"));

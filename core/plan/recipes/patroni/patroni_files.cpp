@@ -9,6 +9,7 @@
 #include "core/plan/recipes/patroni/access_rules.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/plan/recipes/patroni/member_tags.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/site/site_recipe.h"
@@ -31,9 +32,6 @@ namespace {
 
 using Map = YamlNode::Map;
 using List = YamlNode::List;
-
-// While members come up, Patroni looks at the DCS this often; the last step sets the project's own value, as of all that is other at first.
-constexpr int bootstrapLoopWait = 2;
 
 constexpr auto archivesNothing = "/bin/true";
 
@@ -173,8 +171,8 @@ Map watchdogSection(WatchdogMode mode)
 
 YamlNode synchronousModeValue(const PatroniSettings &patroni)
 {
-    const bool isSynchronous = patroni.synchronousMode != SynchronousMode::Off;
-    return isSynchronous && patroni.quorumCommit ? YamlNode(QStringLiteral("quorum")) : YamlNode(isSynchronous);
+    return patroni.quorumCommit == QuorumCommit::On ? YamlNode(QStringLiteral("quorum"))
+                                                    : YamlNode(patroni.synchronousMode != SynchronousMode::Off);
 }
 
 /// An unmanaged key is omitted, so it keeps the value that it has in the DCS.
@@ -316,10 +314,10 @@ QMap<QString, QString> wantedParameters(const PlanContext &context)
     return parameters;
 }
 
-static Map dynamicConfigWith(const PlanContext &context, const QMap<QString, QString> &wanted)
+static Map dynamicConfigWith(const PlanContext &context, const PatroniSettings &patroni,
+                             const QMap<QString, QString> &wanted)
 {
     const Project &project = context.project;
-    const PatroniSettings &patroni = project.patroni;
 
     Map parameters;
     for (auto it = wanted.begin(); it != wanted.end(); ++it)
@@ -360,7 +358,7 @@ static Map dynamicConfigWith(const PlanContext &context, const QMap<QString, QSt
 
 Map dynamicConfig(const PlanContext &context)
 {
-    return dynamicConfigWith(context, wantedParameters(context));
+    return dynamicConfigWith(context, plannedPatroni(context), wantedParameters(context));
 }
 
 /// Without the plugins of slots that are not in the project, so that creating such a slot does not change Patroni's file.
@@ -399,12 +397,16 @@ Map patroniConfig(const PlanContext &context, const Host &host)
     const QString address = inUrl(host.memberAddress());
     const bool backups = project.backup.type != RepositoryType::None;
 
-    Map bootstrapDcs = dynamicConfigWith(context, bootstrapParameters(context));
+    const SiteRole firstRole = hasPeerSite(project) ? SiteRole::Standby : SiteRole::Primary;
+    Map bootstrapDcs = dynamicConfigWith(context, plannedPatroni(context, firstRole), bootstrapParameters(context));
     for (auto &[key, value] : bootstrapDcs) {
         if (key == QLatin1String("loop_wait"))
             value = std::min(bootstrapLoopWait, project.patroni.loopWait);
         // Patroni reads a timeline as the replication role. Where the power goes before that is made, nobody could lead, and so nobody make it.
         if (key == QLatin1String("check_timeline"))
+            value = false;
+        // With quorum commit, Patroni 4.0 would write a synchronous_standby_names with which PostgreSQL cannot start.
+        if (key == QLatin1String("synchronous_mode_strict"))
             value = false;
         if (key == declaredSlotsKey && project.backup.startFromBackup)
             key = withheldSlotsKey;

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/etcd/etcd_order.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
+#include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/recipes/patroni/reload_guard.h"
 #include "core/plan/recipes/patroni/settings_program.h"
 #include "core/plan/recipes/patroni/slot_removal.h"
@@ -103,7 +104,9 @@ QJsonObject reversePatch(const PlanContext &context, const QMap<QString, QString
 {
     const QJsonObject present = presentConfig(context).value_or(QJsonObject());
     QJsonObject keys;
-    for (const char *key : {"synchronous_mode", "synchronous_mode_strict", "synchronous_node_count"}) {
+    // The automatic timing and lag are safe only in synchronous mode, so they are undone with it.
+    for (const char *key : {"synchronous_mode", "synchronous_mode_strict", "synchronous_node_count", "ttl", "loop_wait",
+                            "retry_timeout", "primary_start_timeout", "maximum_lag_on_failover"}) {
         if (changesSynchronousMode(context))
             keys.insert(QLatin1String(key),
                         present.contains(QLatin1String(key)) ? present[QLatin1String(key)] : QJsonValue());
@@ -169,7 +172,7 @@ void planFirstTrial(const PlanContext &context, const Host &member, PlanBuilder 
 
 bool changesSynchronousMode(const PlanContext &context)
 {
-    const PatroniSettings &wanted = context.project.patroni;
+    const PatroniSettings wanted = plannedPatroni(context);
     const std::optional<QJsonObject> present = presentConfig(context);
     const PatroniSettings live = liveSettings(wanted, present.value_or(QJsonObject()));
     return present && wanted.synchronousMode != SynchronousMode::Off

@@ -13,7 +13,9 @@ from typing import Any, Callable, Dict, Union
 
 from howdah.member.backlog_watch import BacklogWatch
 from howdah.member.backup_result import BackupResultWatch
+from howdah.member.crash_watch import CrashWatch
 from howdah.member.divergence import DivergenceWatch
+from howdah.member.etcd_leader import EtcdLeaderWatch
 from howdah.member.evidence import Evidence, Fault
 from howdah.member.fence import WATCH_PERIOD, Fence
 from howdah.member.final_wal import PrimaryWatch
@@ -28,6 +30,7 @@ from howdah.member.scheduled_restart import ScheduledRestartWatch
 from howdah.member.settings import Settings, read_settings
 from howdah.member.shutdown import ShutdownWatch
 from howdah.member.start_watch import StartWatch
+from howdah.member.stream_mark import MARK_PERIOD, StreamMark
 from howdah.member.timelines import SharedHistories, cache_archived_histories
 from howdah.member.wal_directory import WAL_COMMAND, Wal
 from howdah.site.watch import SiteWatch
@@ -165,7 +168,7 @@ class MemberCheck:
             "unsampled_seconds": int(now - self.evidence.sampled) // 10 * 10,
             "primary": self.activity.is_primary(),
             "fence": self.fence.last._asdict() if self.fence.last else {},
-            "is_fence_due": bool(self.evidence.fatal_fault(now)),
+            "is_fence_due": bool(self.fence.due_fault()),
             "obstacle": self.fence.clearance.obstacle,
             "consumers": sorted(sample.logical.values()) if sample else [],
             "disconnected": self.shutdown.last,
@@ -198,6 +201,8 @@ def main() -> None:
     repeat(WATCH_PERIOD, check.fence.watch)
     repeat(WATCH_PERIOD, check.fence.publish)
     repeat(0.5, check.follow_primary)
+    repeat(0.5, CrashWatch(check.settings, check.activity).run)
+    repeat(10, EtcdLeaderWatch(check.settings, check.evidence).run)
     repeat(1, check.losses.run)
     repeat(1, check.losses.note_waits)
     repeat(2, check.note_election)
@@ -212,6 +217,7 @@ def main() -> None:
         repeat(1, check.site.answer_challenge)
     if check.settings.archives:
         repeat(2, check.note_lost_leader)
+        repeat(MARK_PERIOD, StreamMark(check.settings, check.activity).run)
         repeat(2, check.share_histories)
         repeat(1, check.watch_repositories)
         repeat(1, check.backups.run)

@@ -6,12 +6,24 @@ Times are monotonic. A fault counts only for as long as it is observed: a probe 
 from typing import Dict, List, NamedTuple, Optional
 
 REPORT_SECONDS = 15  # that a fault must last
-FENCE_SECONDS = 40  # of a fault that has kept clients from committing for BLOCKED_SECONDS
-BLOCKED_SECONDS = 30
 PATIENT_FENCE_SECONDS = 300  # of a fault while clients commit, or none tries to
 FRESH_SECONDS = 1  # the greatest age of an observation that causes a fence
 SLOW_QUERY_SECONDS = 5  # after which a sample no longer shows that sessions are still waiting
 FENCING_KINDS = ("disk", "server", "wal")
+
+
+class Limits(NamedTuple):
+    """In seconds."""
+
+    fence: int  # of a fault that has kept clients from committing for `blocked`
+    blocked: int
+    candidate: int  # that a replica must have been healthy
+    silent: int  # without a new record of that replica
+
+
+ASYNCHRONOUS_LIMITS = Limits(fence=40, blocked=30, candidate=30, silent=25)
+# A needless fence loses no commit, so a hang is tolerated only as long as a frozen host is with the shortest ttl.
+SYNCHRONOUS_LIMITS = Limits(fence=15, blocked=10, candidate=12, silent=9)
 
 
 class Activity(NamedTuple):
@@ -128,18 +140,18 @@ class Evidence:
     def fencing_faults(self, now: float, seconds: float) -> List[Fault]:
         return [fault for fault in self.faults(now, seconds) if fault.kind in FENCING_KINDS]
 
-    def fatal_fault(self, now: float) -> Optional[Fault]:
+    def fatal_fault(self, now: float, limits: Limits = ASYNCHRONOUS_LIMITS) -> Optional[Fault]:
         """The fault that justifies a fence. Its `seen` is that of the oldest observation that this depends on."""
         blocked, query, found = self.blocked, self.query.fault(now), []
-        if query and now - query.since >= BLOCKED_SECONDS:  # it reads only shared memory, so no session gets on
+        if query and now - query.since >= limits.blocked:  # it reads only shared memory, so no session gets on
             blocked = query
-        for fault in self.fencing_faults(now, FENCE_SECONDS):
+        for fault in self.fencing_faults(now, limits.fence):
             lasted = fault.seen - fault.since
             if lasted >= PATIENT_FENCE_SECONDS:
                 found.append(fault)
-            elif lasted >= FENCE_SECONDS and fault.prevents_commits and fault.seen - self.flushed >= BLOCKED_SECONDS:
+            elif lasted >= limits.fence and fault.prevents_commits and fault.seen - self.flushed >= limits.blocked:
                 found.append(fault)
-            elif lasted >= FENCE_SECONDS and blocked and blocked.seen - blocked.since >= BLOCKED_SECONDS:
+            elif lasted >= limits.fence and blocked and blocked.seen - blocked.since >= limits.blocked:
                 found.append(fault._replace(seen=min(fault.seen, blocked.seen)))
         fresh = [fault for fault in found if now - fault.seen <= FRESH_SECONDS]
         return next(iter(fresh + found), None)

@@ -1,4 +1,4 @@
-"""Fences a leader that cannot serve, so that its lock expires and Patroni elects another member.
+"""Fences a leader that cannot serve, and releases its lock, so that Patroni elects another member.
 
 The fence suspends Patroni and kills PostgreSQL. A process that waits for a disk does not exit, but with SIGKILL pending
 it runs no more of its own code, so it cannot acknowledge a commit when the disk returns. Patroni is not killed, because
@@ -23,7 +23,7 @@ from howdah.member.evidence import Evidence, Fault
 from howdah.member.probes import postmaster_pid
 from howdah.member.processes import Process, is_in_operation, log, processes
 from howdah.member.settings import Settings
-from howdah.patroni import Cluster, read_cluster
+from howdah.patroni import Cluster, keys_directory, read_cluster
 from howdah.rest import Json
 
 WATCH_PERIOD = 2
@@ -49,6 +49,7 @@ class Fence:
     def __init__(self, settings: Settings, evidence: Evidence, last: Json) -> None:
         self.settings, self.evidence, self.etcd = settings, evidence, settings.etcd()
         self.directory = "/howdah/%s/member-check" % settings.cluster
+        self.leader_key = keys_directory(settings.cluster) + "/leader"
         self.last = FenceEvent(**last) if last else None
         self.clearance = Clearance()
         self.published: Optional[Record] = None
@@ -60,6 +61,9 @@ class Fence:
 
     def cluster(self) -> Cluster:
         return read_cluster(self.etcd, self.settings.cluster)
+
+    def due_fault(self) -> Optional[Fault]:
+        return self.evidence.fatal_fault(time.monotonic(), self.clearance.limits)
 
     def decide(self) -> None:
         now = time.monotonic()
@@ -86,8 +90,10 @@ class Fence:
         else:
             self.update_clearance(min(fault.since for fault in faults) - self.evidence.was_standby)
             self.decide()
+        if self.last and self.last.active:
+            self.release_lock(self.last)
 
-        fault = self.evidence.fatal_fault(time.monotonic())
+        fault = self.due_fault()
         obstacle = self.clearance.obstacle if fault else ""
         if fault and obstacle not in ("", self.logged_obstacle):
             log("the %s check is failing, but this member is not fenced: %s" % (fault.kind, obstacle))
@@ -173,6 +179,18 @@ class Fence:
                 process.signal(signal.SIGKILL)
         killed = [process.identity for process in server]
         self.last = FenceEvent(int(time.time()), fault.kind, fault.detail, True, spared, killed)
+
+    def release_lock(self, last: FenceEvent) -> None:
+        """Only this member's own, and only while the fence is intact: nobody has resumed Patroni or started a server.
+        Otherwise the lock expires.
+        """
+        states = {process.identity: process.state for process in processes()}
+        postmaster = Process(postmaster_pid(self.settings))
+        is_suspended = last.patroni and all(states.get(identity) in ("T", "D") for identity in last.patroni)
+        is_killed = last.killed and (not postmaster.is_alive() or postmaster.identity in last.killed)
+        if is_suspended and is_killed and self.etcd.get(self.leader_key) == self.settings.member:
+            if self.etcd.delete_if(self.leader_key, self.settings.member):
+                log("released the leader lock")
 
     def release_if_recovered(self, last: FenceEvent) -> None:
         alive = {process.identity: process for process in processes()}

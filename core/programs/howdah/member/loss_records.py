@@ -52,7 +52,7 @@ def covered_leader(keys: Dict[str, Any], member: str) -> str:
     """
     cluster = parse_cluster(keys)
     is_manual = bool(keys.get("failover")) or cluster.is_paused()
-    was_synchronous = cluster.is_synchronous() and member.lower() in cluster.synchronous_standbys
+    was_synchronous = cluster.is_synchronous() and member.lower() in cluster.sync_members[1:]
     if cluster.leader != member or not was_synchronous or is_manual and cluster.quorum > 0:
         return ""
     return str(keys["sync"].get("leader") or "")

@@ -145,6 +145,11 @@ def make_primary(config: Config, peer: Peer, settings: PeerSettings, is_alone: b
         set_state(config, withdrawable=True)
 
 
+def adapt_to_role(config: Config) -> None:
+    """The failover timing and the lag limit depend on synchronous mode, which a standby site does not have."""
+    config.update((config.get(DEPLOYED) or {}).get("as_standby" if is_standby(config) else "as_primary", {}))
+
+
 def undo_demotion(config: Config) -> None:
     config.pop("standby_cluster", None)
     set_state(config, follows=None)

@@ -14,6 +14,7 @@ from howdah.patroni import Api, Cluster, Config, Status, api_login, keys_directo
 from howdah.rest import Tls
 from howdah.site.state import (
     Peer,
+    adapt_to_role,
     detach,
     generation_of,
     is_promoted_by_hand,
@@ -56,6 +57,8 @@ class Site:
                 raise ConnectionError("etcd has no configuration of cluster " + self.settings.cluster)
             config = dict(json.loads(before))
             change(config)
+            if is_standby(config) != is_standby(json.loads(before)):
+                adapt_to_role(config)
             if config == json.loads(before) or self.etcd.replace(self.config_key, before, json.dumps(config)):
                 return config
         raise ConnectionError("the configuration in etcd keeps changing")

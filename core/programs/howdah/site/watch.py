@@ -9,7 +9,7 @@ from typing import Dict, List, NamedTuple, Optional
 from howdah.member.processes import Process, is_in_operation, log, replace_file
 from howdah.member.probes import ActivityProbe, is_unconfirmed, postmaster_pid
 from howdah.member.settings import Settings
-from howdah.patroni import Config, Status, parse_cluster
+from howdah.patroni import Config, Status, keys_directory, parse_cluster
 from howdah.site.state import CONDITIONS, Peer, conditions, deployment_of, is_standby, is_superseded, maintain, state_of
 from howdah.site.store import Site
 
@@ -66,6 +66,9 @@ class SiteWatch:
         url = cluster.member(cluster.leader).url
         own = self.settings.patroni(url).status() if url else Status()
         own = own if own.is_leader() else Status()
+        if own.role == "standby_leader" and cluster.sync_members and is_standby(cluster.config):
+            # It dates from the time as the primary site. With quorum commit, Patroni's elections would still use it.
+            self.site.etcd.update([keys_directory(self.settings.cluster) + "/sync"], {})
         self.stop_superseded_primary(peer)
         self.describe(own, self.site.with_servers(peer))
         if not self.site.fence_if_superseded(self.config, peer) and cluster.config:

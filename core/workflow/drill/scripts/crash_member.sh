@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# apply|undo UNIT: kills Patroni and PostgreSQL, and keeps them down. For start_drill_change.sh.
+# apply|undo UNIT: kills Patroni and PostgreSQL, and keeps them down. For start_temporary_change.sh.
 . core/workflow/drill/scripts/patroni_watchdog.sh
 unit=$2
 drop_in=/run/systemd/system/$unit.d/zz-howdah-drill.conf

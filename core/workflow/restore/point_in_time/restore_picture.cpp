@@ -2,6 +2,7 @@
 
 #include "core/base/amount.h"
 #include "core/base/task_table.h"
+#include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/operation_parts.h"
@@ -204,9 +205,7 @@ void Restoring::addEffects(OperationForecast &forecast) const
                  .arg(on);
     if (status_.members.size() > 1)
         lines << Words::tr("%1 runs without replicas until the other members are rewound or reinitialized.").arg(on);
-    if (project_.patroni.synchronousMode == SynchronousMode::Strict && status_.members.size() > 1)
-        forecast.warn(
-            Words::tr("Writes are blocked until a replica is available, because synchronous mode is strict."));
+    forecast.warn(strictModeWarnings(project_));
     if (order_.inPlace)
         forecast.warn(
             Words::tr("No current data directory is kept. The one on %1 is overwritten last, after the restored "

@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/data_disk.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/facts/host/fstab.h"
 #include "core/facts/postgres/lsn.h"
 #include "core/facts/postgres/other_servers.h"
@@ -237,6 +238,9 @@ RecoveryLook recoveryLook(const Project &project, const ClusterFacts &facts, con
     const ClusterStatus status = clusterStatus(project, facts);
     look.silentStore = status.store.silent;
     look.fullEtcd = status.etcd.isFull();
+    look.isSynchronous = synchronousModeInEffect(status) != SynchronousMode::Off;
+    if (status.leader.isEmpty())
+        look.awaited = awaitedByElection(candidateVerdicts(status, {}));
     look.paused = status.paused || (look.keys && look.keys->paused);
     // The lock outlives a crash of its holder: a member that answers is the leader only if it says so itself.
     for (const MemberFound &member : look.members) {

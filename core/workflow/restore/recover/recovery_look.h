@@ -95,6 +95,8 @@ struct RecoveryLook {
     bool copiesBackups = false; ///< members without data take them from the repository
     bool silentStore = false;   ///< Patroni runs, and cannot read etcd
     bool fullEtcd = false;      ///< etcd has raised its alarm, and takes no writes
+    bool isSynchronous = false;
+    QStringList awaited{}; ///< synchronous mode blocks the election until one of these is back
 
     [[nodiscard]] int neededVoters() const { return static_cast<int>(voters.size()) / 2 + 1; }
     [[nodiscard]] bool hasQuorum() const;

@@ -1,6 +1,7 @@
 #include "core/workflow/restore/recover/recovery_picture.h"
 
 #include "core/base/task_table.h"
+#include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/held_election.h"
 #include "core/plan/context.h"
@@ -11,6 +12,7 @@
 #include "core/workflow/restore/recover/found_text.h"
 #include "core/workflow/restore/recover/held_lock.h"
 #include "core/workflow/restore/recover/member_faults.h"
+#include "core/workflow/restore/recover/start_order.h"
 
 #include <QJsonArray>
 
@@ -98,109 +100,6 @@ void addUnread(const RecoveryLook &look, const MemberFound &newest, QStringList 
                        "The WAL on %1 could not be read to the end, so it may have newer data than %2. Check again, in "
                        "case its disk was only slow. If you continue, any changes on %1 after %3 are lost.")
                        .arg(member->name, newest.name, text(*newest.position));
-}
-
-QString reasonFirst(const MemberFound &newest, const std::vector<const MemberFound *> &order)
-{
-    if (newest.recovering)
-        return Words::tr("this member has the restored data directory (%1)").arg(text(*newest.position));
-    if (order.size() < 2)
-        return Words::tr("this is the only member with readable cluster data (%1)").arg(text(*newest.position));
-    const MemberFound &next = *order[1];
-    if (*newest.position == *next.position)
-        return Words::tr("this member has the same WAL position as %2 (%1); no member is further ahead")
-            .arg(text(*newest.position), next.name);
-    return Words::tr("this member has the newest data (%1); %2 has the next newest (%3)")
-        .arg(text(*newest.position), next.name, text(*next.position));
-}
-
-RecoveryStep starting(const MemberFound &member, const QString &reason)
-{
-    return {RecoveryAct::StartPatroni, member.name, Words::tr("Start Patroni on %1").arg(member.name), reason,
-            member.data == DataFound::Renamed ? member.dataDirectory : QString()};
-}
-
-RecoveryStep awaiting(const MemberFound &member)
-{
-    return {RecoveryAct::AwaitMember, member.name, Words::tr("Wait for %1 to rejoin as a replica").arg(member.name),
-            Words::tr("the member catches up, is rewound, or is reinitialized from the leader")};
-}
-
-bool hasNoData(const MemberFound &member)
-{
-    return member.data == DataFound::Empty || member.data == DataFound::Absent || member.data == DataFound::Renamed;
-}
-
-/// A restore takes away a member's data and keeps it from starting with its host until there is a backup to copy them from: those from
-/// before lead to what was left behind. After an in-place restore, no previous data is overwritten before that backup either.
-bool awaitsBackup(const RecoveryLook &look, const MemberFound &member)
-{
-    return (look.copiesBackups || member.renamedTo.endsWith(inPlaceMark)) && !member.patroniEnabled
-           && hasNoData(member);
-}
-
-/// The others, when there is a leader.
-void addFollowers(const RecoveryLook &look, const QString &first, const QString &identifier, const QStringList &stopped,
-                  RecoveryPicture &picture)
-{
-    std::vector<RecoveryStep> waits;
-    bool isBackedUp = false;
-    for (const MemberFound &member : look.members) {
-        const bool isOff = member.isOff() || stopped.contains(member.name);
-        if (member.name == first || !member.answered() || !member.hasUnit || !isOff)
-            continue;
-        if (awaitsBackup(look, member) && !isBackedUp) {
-            picture.steps.push_back({RecoveryAct::BackUp, first, Words::tr("Take a full backup"),
-                                     Words::tr("%1 has no data and is disabled, as after an interrupted restore; older "
-                                               "backups could recover it to the abandoned timeline")
-                                         .arg(member.name)});
-            isBackedUp = true;
-        }
-        addRejoinSteps(member, first, picture.steps);
-        if (member.holds(identifier))
-            picture.steps.push_back(starting(member, Words::tr("it rejoins as a replica")));
-        else if (hasNoData(member))
-            picture.steps.push_back(
-                starting(member, Words::tr("this member has no data and must be initialized from the leader, so it "
-                                           "starts only after a leader is elected")));
-        else
-            continue;
-        waits.push_back(awaiting(member));
-    }
-    picture.steps.insert(picture.steps.end(), waits.begin(), waits.end());
-}
-
-/// Steps that lead to a leader. Those whose Patroni is stopped for it are returned.
-QStringList addLeaderSteps(const RecoveryLook &look, const std::vector<const MemberFound *> &order,
-                           RecoveryPicture &picture)
-{
-    const MemberFound &newest = *order.front();
-    QStringList stopped;
-    if (newest.isOff()) {
-        for (const MemberFound &member : look.members) {
-            if (member.answered() && member.patroniRuns && member.hasUnit) {
-                picture.steps.push_back(
-                    {RecoveryAct::StopPatroni, member.name, Words::tr("Stop Patroni on %1").arg(member.name),
-                     Words::tr("this member could be elected before %1, whose data is at least as recent")
-                         .arg(newest.name)});
-                stopped << member.name;
-            }
-        }
-    }
-    picture.steps.insert(picture.steps.end(), picture.etcd.first.begin(), picture.etcd.first.end());
-    if (newest.isOff()) {
-        const std::vector<RecoveryStep> opening = openRestored(newest);
-        picture.steps.insert(picture.steps.end(), opening.begin(), opening.end());
-        picture.steps.push_back(starting(newest, reasonFirst(newest, order)));
-    }
-    const bool isCopied = std::any_of(look.members.begin(), look.members.end(), [](const MemberFound &member) {
-        return member.answered() && member.hasUnit && member.isOff() && hasNoData(member);
-    });
-    if (!picture.steps.empty() || isCopied)
-        picture.steps.push_back({RecoveryAct::AwaitLeader, newest.name,
-                                 Words::tr("Wait for %1 to become the leader").arg(newest.name),
-                                 Words::tr("no other member is started until a leader is elected")});
-    return stopped;
 }
 
 QString summaryWithoutSteps(const RecoveryLook &look, const RecoveryPicture &picture)
@@ -367,18 +266,6 @@ void addDoubtful(const RecoveryLook &look, const QString &identifier, RecoveryPi
     }
 }
 
-void addSteps(const RecoveryLook &look, const std::vector<const MemberFound *> &order, const QString &identifier,
-              RecoveryPicture &picture)
-{
-    QStringList stopped;
-    if (look.leader.isEmpty())
-        stopped = addLeaderSteps(look, order, picture);
-    else
-        picture.steps = picture.etcd.first;
-    picture.steps.insert(picture.steps.end(), picture.etcd.later.begin(), picture.etcd.later.end());
-    addFollowers(look, leadingIn(look, picture), identifier, stopped, picture);
-}
-
 void addMeaning(const RecoveryLook &look, const std::vector<const MemberFound *> &order, const QString &identifier,
                 RecoveryPicture &picture)
 {
@@ -431,6 +318,18 @@ std::vector<Loss> lossesOf(const RecoveryLook &look, const RecoveryPicture &pict
     return losses;
 }
 
+void noteSynchronousMode(const Project &project, const RecoveryLook &look, RecoveryPicture &picture)
+{
+    OperationForecast &forecast = picture.forecast;
+    if (picture.steps.empty() && !forecast.refused && !look.awaited.isEmpty())
+        forecast.refused =
+            refusal("no-candidate",
+                    Words::tr("no member will be promoted automatically: %1").arg(awaitedMembersCause(look.awaited)),
+                    awaitedMembersAdvice(look.awaited));
+    if (look.leader.isEmpty() && !picture.steps.empty())
+        forecast.warn(strictModeWarnings(project));
+}
+
 RecoveryVerdict verdictOf(const RecoveryLook &look, const RecoveryPicture &picture)
 {
     if (picture.forecast.refused)
@@ -463,7 +362,7 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
     if (!forecast.refused)
         forecast.refused = refusedHeldElection(look, order, picture);
     if (!forecast.refused) {
-        addSteps(look, order, identifier, picture);
+        addStartSteps(look, order, identifier, picture);
         addSettingsSteps(look, picture);
         picture.steps.insert(picture.steps.begin(), settling.begin(), settling.end());
         const QString meaning = picture.newest.isEmpty() ? QString() : meaningOfCutRestore(settling, *order.front());
@@ -476,6 +375,7 @@ RecoveryPicture recoveryPicture(const Project &project, const RecoveryLook &foun
         notePause(look, picture);
         if (picture.steps.empty() && !forecast.refused)
             forecast.refused = refusedWaiting(look, order);
+        noteSynchronousMode(project, look, picture);
     }
 
     picture.verdict = verdictOf(look, picture);

@@ -1,4 +1,5 @@
 #include "core/base/task_table.h"
+#include "core/base/text_only.h"
 #include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/alerts/nagios_line.h"
 #include "core/cluster/incident/incidents.h"
@@ -52,7 +53,7 @@ TEST_F(LossAlerts, AnOpenLossIsOneProblemWithoutTheFormerLeadersReport)
     const std::vector<Alert> alerts = cluster_.alerts();
     EXPECT_EQ(std::ranges::count(alerts, AlertKind::CommitsLost, &Alert::kind), 1);
     EXPECT_EQ(toJson(alerts).first()[u"kind"], "commits-lost");
-    EXPECT_EQ(QString(commandFor(alerts.front())), "howdahctl history PROJECT --acknowledge");
+    EXPECT_EQ(textOnly(commandFor(alerts.front())), "howdahctl history PROJECT --acknowledge");
     const ClusterStatus status = cluster_.status();
     EXPECT_EQ(nagiosResult({cluster_.project, status, cluster_.facts, {}, cluster_.now}, alerts).state,
               NagiosState::Critical);

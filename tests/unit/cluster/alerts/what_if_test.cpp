@@ -21,6 +21,7 @@ protected:
         balancer.roles = {Role::Haproxy};
         project_.hosts.push_back(balancer);
         status_.leader = "pg1";
+        status_.patroni.synchronousMode = SynchronousMode::Off;
         for (const char *name : {"pg1", "pg2", "pg3"})
             status_.etcd.voters.push_back(voter(name));
         status_.members = {{"pg1", "pg1", MemberRole::Leader, "running", 1, std::nullopt, false},
@@ -58,7 +59,7 @@ TEST_F(WhatIf, OneThatIsAheadTakesOverAndIsNoCandidate)
         << loss.sentence.toStdString();
     ASSERT_EQ(loss.candidates.size(), 2U);
     EXPECT_EQ(loss.candidates.front().member, "pg2");
-    EXPECT_FALSE(loss.candidates.back().can);
+    EXPECT_FALSE(loss.candidates.back().can());
 }
 
 TEST_F(WhatIf, TheReplicaThatLacksLeastTakesOver)
@@ -89,7 +90,7 @@ TEST_F(WhatIf, AReplicaThatHasCaughtUpSincePatronisListIsACandidate)
     EXPECT_TRUE(loss.serviceGoesOn);
     EXPECT_EQ(loss.candidates.front().member, "pg3");
     EXPECT_EQ(loss.candidates.front().lossBytes, 0);
-    EXPECT_FALSE(loss.candidates.back().can);
+    EXPECT_FALSE(loss.candidates.back().can());
 }
 
 TEST_F(WhatIf, SynchronousModeTakesNobodyElse)
@@ -99,7 +100,7 @@ TEST_F(WhatIf, SynchronousModeTakesNobodyElse)
     const HostLoss loss = dies("pg1");
     EXPECT_EQ(loss.candidates.front().member, "pg2");
     EXPECT_EQ(loss.candidates.front().lossBytes, 0);
-    EXPECT_FALSE(loss.candidates.back().can);
+    EXPECT_FALSE(loss.candidates.back().can());
 }
 
 TEST_F(WhatIf, AStandbySiteIgnoresSynchronousMode)
@@ -112,19 +113,19 @@ TEST_F(WhatIf, AStandbySiteIgnoresSynchronousMode)
 
     status_.members[0].role = MemberRole::Missing;
     status_.site.emplace().role = SiteRole::Standby;
-    EXPECT_TRUE(candidateVerdicts(status_, "pg1").front().can);
+    EXPECT_TRUE(candidateVerdicts(status_, "pg1").front().can());
     status_.site->role = SiteRole::Primary;
-    EXPECT_FALSE(candidateVerdicts(status_, "pg1").front().can);
+    EXPECT_FALSE(candidateVerdicts(status_, "pg1").front().can());
 }
 
 TEST_F(WhatIf, TheMostAdvancedQuorumStandbyIsPromoted)
 {
     status_.patroni.synchronousMode = SynchronousMode::On;
-    status_.patroni.quorumCommit = true;
+    status_.patroni.quorumCommit = QuorumCommit::On;
     status_.members[1].role = status_.members[2].role = MemberRole::QuorumStandby;
     const HostLoss loss = dies("pg1");
     EXPECT_EQ(loss.candidates.front().member, "pg3");
-    EXPECT_TRUE(loss.candidates.back().can);
+    EXPECT_TRUE(loss.candidates.back().can());
     EXPECT_TRUE(loss.candidates.back().reason.contains("if it is the most advanced"));
 }
 
@@ -173,10 +174,10 @@ TEST_F(WhatIf, AMemberThatStayedOnAnOldTimelineIsNoCandidate)
     status_.members[1].lag = 0;
     const HostLoss loss = dies("pg1");
     EXPECT_EQ(loss.candidates.front().member, "pg3");
-    EXPECT_FALSE(loss.candidates.back().can);
+    EXPECT_FALSE(loss.candidates.back().can());
     EXPECT_FALSE(loss.candidates.back().lossBytes) << "how far it is ahead on its own way tells nothing";
     status_.members[1].state = "streaming";
-    EXPECT_TRUE(dies("pg1").candidates.back().can) << "it follows; Patroni names the timeline a little later";
+    EXPECT_TRUE(dies("pg1").candidates.back().can()) << "it follows; Patroni names the timeline a little later";
 }
 
 TEST_F(WhatIf, AnOnlyLoadBalancerCutsTheClientsOff)

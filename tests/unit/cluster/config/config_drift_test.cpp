@@ -1,5 +1,7 @@
 #include "core/cluster/config/config_drift.h"
 
+#include "core/project/availability/effective_patroni.h"
+
 #include <gtest/gtest.h>
 
 namespace howdah::test::config_drift_test {
@@ -17,9 +19,33 @@ QJsonObject asWanted()
                                        {"parameters", QJsonObject{{"work_mem", "64MB"}, {"max_connections", 200}}}}}};
 }
 
-TEST(ConfigDrift, WhatTheProjectDoesNotNameIsTheDbasOwn)
+Project asynchronousProject()
 {
     Project project = newProject();
+    project.patroni.synchronousMode = SynchronousMode::Off;
+    return project;
+}
+
+TEST(ConfigDrift, AutomaticSettingsAreComparedByTheirEffectiveValues)
+{
+    QJsonObject config = asWanted();
+    config["synchronous_mode"] = true;
+    config["maximum_lag_on_failover"] = unlimitedLag;
+    EXPECT_TRUE(configDrift(newProject(), config, {}, {3, 0, 2}).empty());
+    config["synchronous_mode"] = "quorum";
+    config["retry_timeout"] = 5;
+    config["primary_start_timeout"] = 0;
+    const std::vector<DriftItem> drift = configDrift(newProject(), config, {}, {4, 0, 7});
+    ASSERT_EQ(drift.size(), 1U);
+    EXPECT_EQ(drift.front().setting, "ttl");
+    Project project = newProject();
+    drift.front().adopt(project);
+    EXPECT_TRUE(configDrift(project, config, {}, {4, 0, 7}).empty()) << "the other times keep their values";
+}
+
+TEST(ConfigDrift, WhatTheProjectDoesNotNameIsTheDbasOwn)
+{
+    Project project = asynchronousProject();
     EXPECT_TRUE(configDrift(project, asWanted()).empty());
     project.postgres.parameters = {{"max_connections", "200"}};
     EXPECT_TRUE(configDrift(project, asWanted()).empty()) << "200 and \"200\" are the same to PostgreSQL";
@@ -27,7 +53,7 @@ TEST(ConfigDrift, WhatTheProjectDoesNotNameIsTheDbasOwn)
 
 TEST(ConfigDrift, WhatTheNextDeploymentWouldSetIsCompared)
 {
-    const Project project = newProject();
+    const Project project = asynchronousProject();
     const QMap<QString, QString> deployed = {{"work_mem", "30MB"}, {"max_connections", "200"}, {"jit", "off"}};
     const std::vector<DriftItem> drift = configDrift(project, asWanted(), deployed);
     ASSERT_EQ(drift.size(), 2U);
@@ -42,7 +68,7 @@ TEST(ConfigDrift, WhatTheNextDeploymentWouldSetIsCompared)
 
 TEST(ConfigDrift, AChangeIsTakenIntoTheProjectAsFarAsItCanHaveIt)
 {
-    Project project = newProject();
+    Project project = asynchronousProject();
     project.postgres.parameters = {{"jit", "off"}};
     const QJsonObject parameters{{"work_mem", "48MB"}, {"jit", QJsonValue()}, {"ssl", "off"}};
     QJsonObject after = asWanted();
@@ -70,7 +96,7 @@ TEST(ConfigDrift, ASecretIsNotCopiedAndNotReverted)
 
 TEST(ConfigDrift, EachItemHasBothWaysOut)
 {
-    Project project = newProject();
+    Project project = asynchronousProject();
     project.patroni.ttl = 20;
     project.postgres.parameters = {{"work_mem", "128MB"}, {"jit", "off"}};
     const std::vector<DriftItem> drift = configDrift(project, asWanted());
@@ -93,7 +119,7 @@ TEST(ConfigDrift, ANumberThatAProjectCannotHaveCannotBeAdopted)
     for (const QJsonValue &ttl : {QJsonValue(29.5), QJsonValue(1e12), QJsonValue("30")}) {
         QJsonObject config = asWanted();
         config.insert("ttl", ttl);
-        const std::vector<DriftItem> drift = configDrift(newProject(), config);
+        const std::vector<DriftItem> drift = configDrift(asynchronousProject(), config);
         ASSERT_EQ(drift.size(), 1U) << ttl.toVariant().toString().toStdString();
         EXPECT_FALSE(drift[0].adopt);
         EXPECT_EQ(drift[0].apply.changes, (QJsonObject{{"ttl", 30}}));
@@ -104,25 +130,30 @@ TEST(ConfigDrift, QuorumCommitThatWasSetByHandCanBeCopied)
 {
     QJsonObject config = asWanted();
     config.insert("synchronous_mode", "quorum");
-    const std::vector<DriftItem> drift = configDrift(newProject(), config);
+    const std::vector<DriftItem> drift = configDrift(asynchronousProject(), config);
     ASSERT_EQ(drift.size(), 1U);
     EXPECT_EQ(drift[0].found, "quorum");
-    Project project = newProject();
+    Project project = asynchronousProject();
+    project.patroni.hasAutomaticTiming = false;
     drift[0].adopt(project);
+    config["maximum_lag_on_failover"] = unlimitedLag;
     EXPECT_TRUE(configDrift(project, config).empty());
 
     project.patroni.synchronousNodeCount = 2;
-    const std::vector<DriftItem> turnedOff = configDrift(project, asWanted());
+    config.remove("synchronous_mode");
+    const std::vector<DriftItem> turnedOff = configDrift(project, config);
     ASSERT_EQ(turnedOff.size(), 1U);
     EXPECT_EQ(turnedOff[0].apply.changes["synchronous_mode"], "quorum");
     turnedOff[0].adopt(project);
-    EXPECT_EQ(project.patroni, PatroniSettings()) << "the keys that require synchronous mode are cleared";
+    project.patroni.hasAutomaticTiming = true;
+    EXPECT_EQ(project.patroni, asynchronousProject().patroni) << "the keys that require synchronous mode are cleared";
 
+    config = asWanted();
     config.insert("synchronous_mode", true);
     config.insert("synchronous_mode_strict", true);
-    EXPECT_EQ(configDrift(newProject(), config).front().found, "strict");
+    EXPECT_EQ(configDrift(asynchronousProject(), config).front().found, "strict");
     config.insert("synchronous_mode", "off");
-    EXPECT_TRUE(configDrift(newProject(), config).empty());
+    EXPECT_TRUE(configDrift(asynchronousProject(), config).empty());
 }
 
 TEST(ConfigDrift, OnlyManagedFailoverKeysAreCompared)
@@ -130,12 +161,12 @@ TEST(ConfigDrift, OnlyManagedFailoverKeysAreCompared)
     QJsonObject config = asWanted();
     config.insert("failsafe_mode", true);
     config.insert("primary_start_timeout", 10);
-    Project project = newProject();
+    Project project = asynchronousProject();
     project.patroni.failsafeMode = FailsafeMode::Unmanaged;
     project.patroni.primaryStartTimeout.reset();
     EXPECT_TRUE(configDrift(project, config).empty());
 
-    project = newProject();
+    project = asynchronousProject();
     config.remove("failsafe_mode");
     config.remove("primary_start_timeout");
     const std::vector<DriftItem> drift = configDrift(project, config);
@@ -151,7 +182,7 @@ TEST(ConfigDrift, SomethingThatIsNoNumberCannotBeAdoptedEither)
 {
     QJsonObject config = asWanted();
     config.insert("ttl", "soon");
-    const std::vector<DriftItem> drift = configDrift(newProject(), config);
+    const std::vector<DriftItem> drift = configDrift(asynchronousProject(), config);
     ASSERT_EQ(drift.size(), 1U);
     EXPECT_FALSE(drift[0].adopt);
 }
@@ -159,7 +190,7 @@ TEST(ConfigDrift, SomethingThatIsNoNumberCannotBeAdoptedEither)
 TEST(ServerDrift, NamesTheMemberAndWhereTheValueComesFrom)
 {
     using Why = UnmetSetting::Why;
-    Project project = newProject();
+    Project project = asynchronousProject();
     const SettingsSeen seen{{{"pg1", "work_mem", "64MB", "1GB", Why::Overridden, "/data/postgresql.auto.conf"},
                              {"pg1", "archive_command", "true", "false", Why::Overridden, "/data/postgresql.auto.conf"},
                              {"pg2", "jit", "off", "on", Why::AwaitsRestart},

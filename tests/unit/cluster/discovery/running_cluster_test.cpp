@@ -142,6 +142,7 @@ TEST(ProjectFromMembers, WithoutLeaderAndConfigurationItIsStillAProject)
         PatroniSettings defaults;
         applyPreset(FailoverPreset::None, defaults);
         defaults.selfFencing = false;
+        defaults.synchronousMode = SynchronousMode::Off;
         return defaults;
     }());
     EXPECT_TRUE(made->notes.join(' ').contains("currently has no leader"));

@@ -25,6 +25,7 @@ ClusterStatus healthy()
     status.cluster = "demo";
     status.patroniUnit = "patroni_demo.service";
     status.leader = "pg1";
+    status.patroni.synchronousMode = SynchronousMode::Off;
     status.members = {{"pg1", "pg1", MemberRole::Leader, "running", 3, std::nullopt, false},
                       {"pg2", "pg2", MemberRole::Replica, "streaming", 3, 4096, false},
                       {"pg3", "pg3", MemberRole::SyncStandby, "streaming", 3, 0, true}};
@@ -53,7 +54,7 @@ TEST(Forecast, ASwitchoverNamesWhomPatroniWouldTake)
     status.members[1].state = "stopped";
     const OperationForecast seen = forecast(Switchover{}, demo(), status);
     ASSERT_TRUE(seen.refused);
-    EXPECT_TRUE(seen.refused->what.contains("pg3: tagged nofailover")) << seen.refused->what.toStdString();
+    EXPECT_TRUE(seen.refused->what.contains("pg3: it is tagged nofailover")) << seen.refused->what.toStdString();
     EXPECT_EQ(decided(Switchover{}, status), Operation(Switchover{}));
 }
 
@@ -64,14 +65,17 @@ TEST(Forecast, ASwitchoverThatPatroniWouldRejectIsRefused)
         return forecast(switchover, demo(), status).refused.value_or(Error{}).code;
     };
     status.patroni.synchronousMode = SynchronousMode::On;
-    EXPECT_EQ(codeOf({"pg2"}), "no-candidate");
-    EXPECT_EQ(codeOf({"pg3"}), "");
-    EXPECT_EQ(codeOf({"pg2", QDateTime::fromString("2026-11-22T12:00:00Z", Qt::ISODate)}), "")
-        << "it can be the synchronous standby by then";
+    EXPECT_EQ(codeOf({"pg2"}), "") << "it is made a synchronous standby first";
+    Project foreign = demo();
+    foreign.patroni.foreign.unit = "patroni.service";
+    EXPECT_EQ(forecast(Switchover{"pg2"}, foreign, status).refused.value_or(Error{}).code, "no-candidate");
 
-    status.patroni.quorumCommit = true;
-    EXPECT_EQ(codeOf({"pg2"}), "");
-    status.patroni.quorumCommit = false;
+    status.members[1].noSync = true;
+    EXPECT_EQ(codeOf({"pg2"}), "no-candidate");
+    status.patroni.quorumCommit = QuorumCommit::On;
+    EXPECT_EQ(codeOf({"pg2"}), "no-candidate");
+    status.members[2].watchdogFailed = true;
+    EXPECT_EQ(codeOf({"pg3"}), "no-candidate");
     status.members[0].role = MemberRole::StandbyLeader;
     EXPECT_EQ(codeOf({"pg2"}), "");
 

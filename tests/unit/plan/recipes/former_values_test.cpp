@@ -89,14 +89,14 @@ TEST_P(EarlierCluster, HasOnlyItsNewDefaultsConfirmedByTheNameOfTheOtherSite)
 
 TEST_P(EarlierCluster, RequiresConsentToEachNewDefaultWithAnEffect)
 {
-    EXPECT_EQ(
-        settings(false),
-        QStringList({"patroni.self_fencing: false", "backup.test.schedule: \"\"",
-                     "patroni.primary_start_timeout: unmanaged", "postgres.parameters.autovacuum_vacuum_cost_limit: -1",
-                     "postgres.parameters.autovacuum_work_mem: -1", "postgres.parameters.wal_compression: off"}));
+    EXPECT_EQ(settings(false),
+              QStringList({"patroni.self_fencing: false", "backup.test.schedule: \"\"", "patroni.synchronous_mode: off",
+                           "patroni.primary_start_timeout: unmanaged", "patroni.ttl: 30",
+                           "postgres.parameters.autovacuum_vacuum_cost_limit: -1",
+                           "postgres.parameters.autovacuum_work_mem: -1", "postgres.parameters.wal_compression: off"}));
     const Plan plan = cluster_.plan();
     EXPECT_TRUE(plan.blocked.empty());
-    EXPECT_EQ(plan.losses().size(), 6U);
+    EXPECT_EQ(plan.losses().size(), 8U);
     EXPECT_FALSE(Consent().covers(plan.losses()));
 }
 
@@ -115,6 +115,8 @@ TEST_P(EarlierCluster, RequiresNoConsentWithTheFormerValues)
     cluster_.run();
     const QJsonObject config = cluster_.facts["pg1"].patroniConfig.value_or(QJsonObject());
     EXPECT_FALSE(config.contains("primary_start_timeout"));
+    EXPECT_EQ(config["synchronous_mode"], false);
+    EXPECT_EQ(config["ttl"], 30);
     EXPECT_EQ(config["postgresql"]["parameters"]["wal_compression"], "off");
 }
 
@@ -126,8 +128,9 @@ TEST_P(EarlierCluster, RequiresConsentAgainFromAFileThatLacksTheKeptValues)
     cluster_.run();
     recordDeployment();
     cluster_.project = unchanged;
-    EXPECT_EQ(settings(false), QStringList({"patroni.self_fencing: false", "backup.test.schedule: \"\"",
-                                            "patroni.primary_start_timeout: unmanaged"}));
+    EXPECT_EQ(settings(false),
+              QStringList({"patroni.self_fencing: false", "backup.test.schedule: \"\"", "patroni.synchronous_mode: off",
+                           "patroni.primary_start_timeout: unmanaged", "patroni.ttl: 30"}));
 }
 
 TEST_P(EarlierCluster, KeepsTheMemoryOfEachWorkerWithTheirNumber)
@@ -173,10 +176,38 @@ TEST_P(EarlierCluster, KeepsValuesThatWereSetByHand)
     EXPECT_EQ(config["postgresql"]["parameters"]["wal_compression"], "zstd");
 }
 
+TEST_P(EarlierCluster, DoesNotTakeTheLoopWaitOfAnInterruptedBootstrapForAChoice)
+{
+    configure("loop_wait", 2);
+    EXPECT_EQ(settings(true), QStringList("patroni.loop_wait: 2"));
+    configure("check_timeline", false);
+    EXPECT_EQ(settings(true), QStringList());
+}
+
+TEST_P(EarlierCluster, RequiresConsentToResetWhatAStoppedMemberMayHave)
+{
+    keep(false);
+    cluster_.facts["pg2"].patroni.reset();
+    cluster_.facts["pg2"].settings.reset();
+    EXPECT_EQ(std::ranges::count(cluster_.plan().losses(), true, &Loss::isFormerDefault), 1);
+}
+
+TEST_P(EarlierCluster, RequiresConsentWhileNoPatroniResponds)
+{
+    for (HostFacts &host : cluster_.facts) {
+        host.patroni = host.patroniCluster = host.patroniConfig = std::nullopt;
+        if (const auto file = host.files.find("/etc/patroni_prod.yml"); file != host.files.end())
+            file->content = Secret(QByteArray(file->content.value_or(Secret()).reveal())
+                                       .replace("log_parameter_max_length", "log_temp_files"));
+    }
+    EXPECT_TRUE(settings(false).contains("patroni.synchronous_mode: off"));
+    EXPECT_GT(std::ranges::count(cluster_.plan().losses(), true, &Loss::isFormerDefault), settings(false).size());
+}
+
 TEST_P(EarlierCluster, AreFoundWithoutALostHost)
 {
     cluster_.facts.remove("lb1");
-    EXPECT_EQ(settings(false).size(), 6);
+    EXPECT_EQ(settings(false).size(), 8);
 }
 
 } // namespace

@@ -45,7 +45,7 @@ TEST(RequiredVersions, AreKnownOnABareHostWithoutPackageLists)
     hosts.project.postgres.extensions.clear();
     hosts.project.postgres.databases.clear();
     EXPECT_EQ(codesOf(hosts), "");
-    hosts.project.patroni.quorumCommit = true;
+    hosts.project.patroni.quorumCommit = QuorumCommit::On;
     hosts.project.backup.s3.bucket = "backups.example";
     EXPECT_EQ(codesOf(hosts), "version-too-old version-too-old");
     for (HostFacts &facts : hosts.facts)
@@ -56,7 +56,7 @@ TEST(RequiredVersions, AreKnownOnABareHostWithoutPackageLists)
 TEST(RequiredVersions, AreCheckedOnEveryHostBeforeAnythingIsFormattedOrInitialized)
 {
     Simulation hosts(fullProject(), Release::Rocky9);
-    hosts.project.patroni.quorumCommit = true;
+    hosts.project.patroni.quorumCommit = QuorumCommit::On;
     const Plan plan = hosts.plan();
     for (const char *step : {"pg1/disks", "pg1/etcd", "pg1/patroni"})
         EXPECT_TRUE(waitsFor(plan, step, "pg3/versions")) << step;

@@ -25,7 +25,7 @@ protected:
             host.roles = {Role::Postgres};
         }
         project_.patroni.synchronousMode = SynchronousMode::On;
-        project_.patroni.quorumCommit = false;
+        project_.patroni.quorumCommit = QuorumCommit::Off;
     }
 
     /// What pg1 reports if its connections to pg2 and pg3 print these samples.
@@ -54,7 +54,7 @@ TEST_F(RoundTrips, AreTheLeastOfTheSamplesOfTheStandbyThatCommitsWaitFor)
     const QByteArray near = "0.090 0.007 0.030";
     const QByteArray far = "0.041 1.040 0.040";
     EXPECT_EQ(measure(near, far), "howdah-round-trip 40 pg1 pg3");
-    project_.patroni.quorumCommit = true;
+    project_.patroni.quorumCommit = QuorumCommit::On;
     EXPECT_EQ(measure(near, far), "howdah-round-trip 7 pg1 pg2");
     EXPECT_EQ(measure("", far), "howdah-round-trip 0 pg1 pg2") << "a member that does not answer may be near";
     project_.patroni.synchronousNodeCount = 2;

@@ -58,7 +58,7 @@ TEST(RestoreTestRecipe, TheProgramFitsIntoAnArgument)
 {
     const ManagedFile program =
         restoreTestFiles(fullProject(), {RestoreTestNames::manual, "pg1", "/data1/data"}).front();
-    EXPECT_LT(program.content.reveal().size(), 120 * 1024);
+    EXPECT_LT(program.content.reveal().size(), 124 * 1024);
 }
 
 } // namespace

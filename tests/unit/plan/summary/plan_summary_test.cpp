@@ -51,10 +51,10 @@ TEST(PlanSummary, DescribesANewCluster)
   Endpoints        Read/write: 10.1.0.20:5000
                    Read-only: 10.1.0.20:5001
                    Client networks: 10.2.0.0/16; TLS is required
-  Failover         Timing: Normal; replication: asynchronous
-                   If the leader’s host fails, writes stop for about 25 to 40 s.
-                   If PostgreSQL crashes, it is restarted, or a replica is promoted within about 40 s.
-                   Unreplicated commits are lost: at most 1 MiB of WAL, plus that of the last 30 s. A failover after a crash can lose commits that a restart would have kept.
+  Failover         Timing: Automatic; replication: quorum commit
+                   If the leader’s host fails, writes stop for about 15 to 30 s.
+                   If PostgreSQL crashes, a replica is promoted within about 10 s.
+                   No data is lost while a synchronous standby is available. Without one, commits exist only on the leader.
   Backups          S3 bucket prod-backups at s3.eu-central-1.amazonaws.com, encrypted
                    Full: Sun 01:00:00; differential: Mon..Sat 01:00:00; retention in days: 7
                    Restore test: Sun 05:00:00
@@ -108,7 +108,7 @@ TEST(PlanSummary, ShowsOldAndNewValues)
     simulation.project.patroni.ttl = 40;
     const std::string changes = joined(summaryOf(simulation).changes);
     EXPECT_THAT(changes, HasSubstr("Change work_mem from 4MB to 8MB"));
-    EXPECT_THAT(changes, HasSubstr("Change ttl from 30 to 40"));
+    EXPECT_THAT(changes, HasSubstr("Change ttl from 20 to 40"));
 }
 
 TEST(PlanSummary, ShowsTheUnitOfABareNumber)

@@ -84,9 +84,12 @@ TEST(Reductions, AResumedFirstDeploymentHasNone)
 
 TEST(Reductions, OfTheStartTimeoutAndTheNumberOfStandbys)
 {
-    Simulation simulation = converged(fullProject());
-    simulation.project.patroni.synchronousMode = SynchronousMode::Off;
+    Project project = fullProject();
+    project.patroni.synchronousMode = SynchronousMode::Off;
+    Simulation simulation = converged(project);
     simulation.project.patroni.primaryStartTimeout = 15;
+    simulation.project.patroni.maximumLagOnFailover *= 16;
+    EXPECT_THAT(reductionsIn(simulation), HasSubstr("maximum_lag_on_failover is raised from 1 MiB to 16 MiB"));
     EXPECT_THAT(reductionsIn(simulation), HasSubstr("primary_start_timeout is lowered from 25 to 15 s"));
     EXPECT_EQ(after([](Project &p) { p.patroni.primaryStartTimeout = 25; }), "") << "synchronous mode loses nothing";
 
@@ -103,8 +106,6 @@ TEST(Reductions, OfFailoverSafety)
               "durability: Synchronous replication is turned off; a failover can lose committed transactions.");
     EXPECT_THAT(after([](Project &p) { p.patroni.synchronousMode = SynchronousMode::On; }),
                 HasSubstr("no longer strict"));
-    EXPECT_THAT(after([](Project &p) { p.patroni.maximumLagOnFailover *= 16; }),
-                HasSubstr("maximum_lag_on_failover is raised from 1 MiB to 16 MiB"));
     EXPECT_THAT(after([](Project &p) { p.patroni.watchdog = WatchdogMode::Off; }), HasSubstr("watchdog is turned off"));
     EXPECT_THAT(after([](Project &p) { p.patroni.watchdog = WatchdogMode::Automatic; }), HasSubstr("softdog"));
 }

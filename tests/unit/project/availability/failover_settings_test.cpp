@@ -13,6 +13,7 @@ using testing::Not;
 PatroniSettings withPreset(FailoverPreset preset)
 {
     PatroniSettings patroni;
+    patroni.synchronousMode = SynchronousMode::Off;
     applyPreset(preset, patroni);
     return patroni;
 }
@@ -78,7 +79,7 @@ TEST(FailoverSettings, QuorumCommitAndACountRequireSynchronousMode)
 {
     EXPECT_EQ(findingsAfter([](Project &p) {
                   p.patroni.synchronousMode = SynchronousMode::Off;
-                  p.patroni.quorumCommit = true;
+                  p.patroni.quorumCommit = QuorumCommit::On;
                   p.patroni.synchronousNodeCount = 1;
               }),
               "synchronous-off patroni.quorum_commit, synchronous-off patroni.synchronous_node_count");
@@ -99,7 +100,7 @@ TEST(FailoverSettings, ExpectedDowntime)
 TEST(FailoverSettings, ExpectedDataLoss)
 {
     const auto loss = [](const PatroniSettings &patroni) { return expectedFailover(patroni).dataLoss.toStdString(); };
-    EXPECT_THAT(loss({}), HasSubstr("1 MiB of WAL, plus that of the last 30 s"));
+    EXPECT_THAT(loss(withPreset(FailoverPreset::Normal)), HasSubstr("1 MiB of WAL, plus that of the last 30 s"));
     EXPECT_THAT(loss(withPreset(FailoverPreset::None)), Not(HasSubstr("restart")));
     PatroniSettings patroni = withPreset(FailoverPreset::Fast);
     EXPECT_THAT(loss(patroni), HasSubstr("commits that a restart would have kept"));

@@ -28,7 +28,7 @@ TEST(FormatUpgrade, AFileOfFormat2ThatOmitsEveryKeyIsANewProject)
     Project fresh = newProject();
     fresh.id.clear();
     EXPECT_EQ(read("howdah: 2"), fresh);
-    EXPECT_EQ(presetOf(fresh.patroni), FailoverPreset::Normal);
+    EXPECT_EQ(presetOf(fresh.patroni), FailoverPreset::Automatic);
     EXPECT_TRUE(fresh.backup.encrypt && fresh.backup.second.encrypt && fresh.patroni.selfFencing
                 && fresh.postgres.privateDatabases);
 }

@@ -1,6 +1,7 @@
 #include "tests/unit/ui/monitor/live_sample.h"
 
 #include "core/cluster/status/cluster_status.h"
+#include "core/project/availability/effective_patroni.h"
 
 #include <QJsonDocument>
 
@@ -78,7 +79,7 @@ LiveSample::LiveSample(Project what) : project(std::move(what)), when(QDateTime:
         facts.patroniConfig = QJsonObject{
             {"ttl", 30},
             {"loop_wait", 10},
-            {"maximum_lag_on_failover", 1048576},
+            {"maximum_lag_on_failover", unlimitedLag},
             {"synchronous_mode", true},
             {"postgresql", QJsonObject{{"use_pg_rewind", true},
                                        {"parameters", QJsonObject{{"max_connections", "200"}, {"work_mem", "64MB"}}}}}};

@@ -108,9 +108,9 @@ TEST(HostEdits, WhoNeverLeadsIsNotTheFirstLeader)
     EXPECT_EQ(project.hosts[2].tags, MemberTags()) << "a load balancer has none";
 }
 
-TEST(HostEdits, ANewProjectHasTheNormalFailoverPreset)
+TEST(HostEdits, ANewProjectHasTheAutomaticFailoverPreset)
 {
-    EXPECT_EQ(presetOf(suggestedProject().patroni), FailoverPreset::Normal);
+    EXPECT_EQ(presetOf(suggestedProject().patroni), FailoverPreset::Automatic);
 }
 
 TEST(HostEdits, AListFillsTheSuggestedRowsByNameAndRole)

@@ -82,7 +82,7 @@ TEST(PostgresMeaning, TheOutageFollowsFromTtlAndLoopWait)
     Project project = sampleProject();
     project.patroni = {};
     // The figures of Monitor's forecast.
-    EXPECT_TRUE(ui::postgresMeanings(project, {}).at(1).text.contains("about 25 to 40 s"));
+    EXPECT_TRUE(ui::postgresMeanings(project, {}).at(1).text.contains("about 15 to 30 s"));
     project.patroni.ttl = 60;
     EXPECT_TRUE(ui::postgresMeanings(project, {}).at(1).text.contains("about 55 to 70 s"));
 }

@@ -79,7 +79,8 @@ TEST(PostgresPage, APresetSetsItsValuesAndAnEditedValueIsCustom)
 {
     const Shown shown(sampleProject());
     auto *preset = shown.editor<QComboBox>("patroni.failover_preset");
-    QTest::keyClick(preset, Qt::Key_Home);
+    EXPECT_EQ(shown.editor<QSpinBox>("patroni.ttl")->value(), 20) << "the effective value";
+    QTest::keyClick(preset, Qt::Key_Down);
     EXPECT_EQ(presetOf(shown.project().patroni), FailoverPreset::Fast);
     EXPECT_TRUE(preset->currentText().contains("15 to 30 s"));
     EXPECT_FALSE(shown.editor<QSpinBox>("patroni.ttl")->isVisible());
@@ -90,6 +91,7 @@ TEST(PostgresPage, APresetSetsItsValuesAndAnEditedValueIsCustom)
     QTest::keyClick(preset, Qt::Key_Home);
     shown.editor<QSpinBox>("patroni.primary_start_timeout")->setValue(-1);
     EXPECT_EQ(shown.project().patroni.primaryStartTimeout, std::nullopt);
+    EXPECT_EQ(shown.project().patroni.ttl, 20) << "the other times stay as they were shown";
     EXPECT_EQ(preset->currentText(), "Custom");
 }
 
@@ -97,13 +99,13 @@ TEST(PostgresPage, TurningSynchronousModeOffClearsWhatRequiresIt)
 {
     Project project = sampleProject();
     project.patroni.synchronousMode = SynchronousMode::On;
-    project.patroni.quorumCommit = true;
+    project.patroni.quorumCommit = QuorumCommit::On;
     project.patroni.synchronousNodeCount = 2;
     const Shown shown(project);
     expectEditable(*shown.page, shown.workspace->document,
                    {"patroni.quorum_commit", "patroni.synchronous_node_count", "patroni.failsafe_mode"});
     QTest::keyClick(shown.editor<QComboBox>("patroni.synchronous_mode"), Qt::Key_Home);
-    EXPECT_FALSE(shown.project().patroni.quorumCommit);
+    EXPECT_EQ(shown.project().patroni.quorumCommit, QuorumCommit::Automatic);
     EXPECT_EQ(shown.project().patroni.synchronousNodeCount, std::nullopt);
 }
 

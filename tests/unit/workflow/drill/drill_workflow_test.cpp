@@ -236,10 +236,14 @@ TEST_F(DrillPreviews, Refusals)
     EXPECT_THAT(preview([](Status &s) { s.members[0].noFailover = true; }), HasSubstr("pg1 is tagged nofailover"));
     EXPECT_THAT(preview([](Status &s) { s.members[1].noFailover = s.members[2].noFailover = true; }),
                 HasSubstr("no replica of demo is ready"));
-    snapshot_.project.hosts[2].tags.noSync = true;
-    EXPECT_THAT(preview(makeSynchronous), HasSubstr("writes would be blocked"));
-    snapshot_.project.hosts[0].tags.noSync = true;
-    EXPECT_THAT(preview(makeSynchronous), HasSubstr("pg1 is tagged nofailover or nosync"));
+    const auto withNoSync = [](std::size_t member) {
+        return [member](Status &status) {
+            makeSynchronous(status);
+            status.members[member].noSync = true;
+        };
+    };
+    EXPECT_THAT(preview(withNoSync(2)), HasSubstr("writes would be blocked"));
+    EXPECT_THAT(preview(withNoSync(0)), HasSubstr("pg1 is tagged nofailover or nosync"));
     snapshot_.project.patroni.foreign.unit = "patroni.service";
     EXPECT_THAT(preview([](Status &) {}), testing::StartsWith("refused: "));
 }

@@ -94,5 +94,17 @@ TEST_F(PooledOperations, AScheduledSwitchoverSaysThatItCannotPause)
     EXPECT_THAT(prepared.forecast.effects.join('\n').toStdString(), HasSubstr("cannot pause the pooler"));
 }
 
+TEST_F(PooledOperations, WithoutAPoolerOnlyASwitchoverRoutesToTheNewLeader)
+{
+    project.pooler.enabled = false;
+    OperationWorkflow switchover(Switchover{"pg2"});
+    const Plan plan = planned(switchover).plan;
+    ASSERT_NE(plan.find("pg3/route"), nullptr);
+    EXPECT_EQ(plan.find("pg1/switchover")->needs, QStringList("pg3/route"));
+    EXPECT_TRUE(plan.find("pg3/route")->optional);
+    OperationWorkflow restart(Restart{"pg1"});
+    EXPECT_EQ(planned(restart).plan.find("pg3/route"), nullptr);
+}
+
 } // namespace
 } // namespace howdah::test::client_effects_test

@@ -21,7 +21,7 @@ std::string blockers(const Simulation &simulation)
 void useQuorumCommit(Project &project)
 {
     project.patroni.synchronousMode = SynchronousMode::Strict;
-    project.patroni.quorumCommit = true;
+    project.patroni.quorumCommit = QuorumCommit::On;
 }
 
 void usePatroni(Simulation &simulation, const char *host, const char *installed, const char *running)

@@ -361,7 +361,7 @@ TEST_F(Monitor, DriftCallsNoHostUnreadBeforeItHasTried)
 {
     workspace_->document.edit("As it runs", {}, [](Project &project) {
         applyPreset(FailoverPreset::None, project.patroni);
-        project.patroni.synchronousMode = SynchronousMode::On;
+        project.patroni.quorumCommit = QuorumCommit::Off;
     });
     show();
     const ui::DriftDialog dialog(*workspace_, false);

@@ -400,7 +400,7 @@ TEST_F(Picture, TheTableHasEveryHost)
 
 TEST_F(Picture, CandidatesThatCannotStayVisibleAndCannotBeChosen)
 {
-    sample_.project.patroni.synchronousMode = SynchronousMode::On;
+    sample_.host("pg3").patroni->insert("tags", QJsonObject{{"nosync", true}});
     workspace_->monitor.replay(sample_.project, sample_.samples());
     ui::CandidateModel model(ui::CandidateModel::Purpose::Switchover);
     const QAbstractItemModelTester tester(&model, QAbstractItemModelTester::FailureReportingMode::Fatal);
@@ -408,7 +408,7 @@ TEST_F(Picture, CandidatesThatCannotStayVisibleAndCannotBeChosen)
     ASSERT_EQ(model.rowCount(), 2);
     EXPECT_EQ(model.best(), "pg2");
     EXPECT_EQ(model.verdict("pg2"), "Yes, no data loss");
-    EXPECT_EQ(model.verdict("pg3"), "No: it is not a synchronous standby");
+    EXPECT_EQ(model.verdict("pg3"), "No: it is tagged nosync");
     EXPECT_EQ(model.flags(model.index(model.rowOf("pg3"), 0)), Qt::NoItemFlags);
 }
 

@@ -29,6 +29,17 @@ TEST(ColdStart, TheNewestGoesFirst)
         EXPECT_FALSE(step.reason.isEmpty()) << step.title.toStdString();
 }
 
+TEST(ColdStart, InSynchronousModeAReplicaIsNotElectedWithoutTheOtherStandby)
+{
+    Found found;
+    found.look.isSynchronous = true;
+    EXPECT_FALSE(stepsOf(found.picture()).contains("await-server pg1")) << "the former leader needs no votes";
+    found.lose(1);
+    EXPECT_EQ(stepsOf(found.picture()),
+              (QStringList{"start-etcd pg2", "start-etcd pg3", "await-quorum", "start-patroni pg2", "await-server pg2",
+                           "start-patroni pg3", "await-leader pg2", "await-member pg3"}));
+}
+
 TEST(ColdStart, TheTimelineDecidesBeforeTheLsn)
 {
     Found found;

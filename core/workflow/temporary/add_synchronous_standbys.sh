@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# apply|undo CLUSTER COUNT: sets synchronous_node_count, and restores its value. For start_drill_change.sh.
+# apply|undo CLUSTER COUNT: sets synchronous_node_count, and restores its value. For start_temporary_change.sh.
 . core/tools/scripts/as_postgres.sh
 . core/tools/scripts/patronictl.sh
 config=/etc/patroni_$2.yml saved=$0.saved
