@@ -79,7 +79,9 @@ VALUES = {
     "postgres/users/*/networks": [["$net.0/24"], ["198.51.100.0/24"]],
     "patroni/synchronous_mode": ["on", "strict"],  # the checker expects every acknowledged row to survive
     "patroni/synchronous_node_count": [1, 2, 3, "unmanaged"],
-    "patroni/primary_start_timeout": [0, 60, "unmanaged"],
+    "patroni/ttl": [20, 31, 60, 15, "auto"],
+    "patroni/retry_timeout": [5, 11, 20, 1, "auto"],
+    "patroni/primary_start_timeout": [0, 60, "unmanaged", "auto"],
     "etcd/data_parent": ["/srv"],
     "backup/*_schedule": SCHEDULES,
     "backup/test/schedule": SCHEDULES,

@@ -1,4 +1,7 @@
-"""Reads howdahctl status -o json, and prints the arguments of the command that the first alert group advises."""
+"""[MEMBER]: reads howdahctl status -o json, and prints the arguments of the command that the first alert group advises.
+
+With MEMBER, which is the candidate for a failover, it prints those of the group that begins with the alert no-leader.
+"""
 
 import json
 import sys
@@ -12,5 +15,14 @@ def advised(status):
     return "" if not words or words[0] in READING or any(map(str.isupper, words)) else " ".join(words)
 
 
+def advised_for_election(status: dict, candidate: str) -> str:
+    for group in status.get("alert_groups", []):
+        if status["alerts"][group["alerts"][0]]["kind"] == "no-leader":
+            command = (group["command"] or "").replace("MEMBER", candidate or "MEMBER")
+            return advised({"alert_groups": [{"command": command}]})
+    return ""
+
+
 if __name__ == "__main__":
-    print(advised(json.load(sys.stdin)))
+    STATUS = json.load(sys.stdin)
+    print(advised_for_election(STATUS, sys.argv[1]) if sys.argv[1:] else advised(STATUS))

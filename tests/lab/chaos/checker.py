@@ -2,12 +2,14 @@
 
 Each line of a history is a JSON object with an "event"; times are seconds since the epoch.
 
+    cluster    kind: default, asynchronous or full
     row        writer, n, sent, at, server, xid, timeline, synchronous: an acknowledged insert
     fault      kind, hosts (separated by blanks), start, end
     round      step, end (of its faults and of a pause), healthy (when, or null)
     status     start, end, healthy, alerts ("KIND HOST"), first (a list of the first alert group)
     operation  name, command, target, start, end, exit; before and after (for each member that answers: started, and the
                timeline of a primary); found (whether the backup or the deployed value exists after the round)
+    unblocked  start, end: the command that the alert no-leader advised, because Patroni elected no leader
     fence      host, at
     losses     timelines: the output of howdahctl history --losses
     incidents  incidents: the output of howdahctl history --incidents at the end
@@ -23,7 +25,8 @@ import diagnosis
 
 RECOVERY_SECONDS = 300
 CONTROL_SECONDS = 90
-DETECTION_SECONDS = 24  # HAProxy drops a silent leader before its lock can expire: ttl - loop_wait - 1
+# HAProxy drops a silent leader before its lock can expire: ttl - loop_wait - 1. The key is is_synchronous().
+DETECTION_SECONDS = {True: 14, False: 24}
 FENCE_SECONDS = 5
 SETTLED_SECONDS = 30
 MEMBERS = 3
@@ -36,6 +39,10 @@ def acknowledged(history, writers):
     return sorted((row for row in history["row"] if row["writer"] in writers), key=lambda row: row["at"])
 
 
+def is_synchronous(history: dict) -> bool:
+    return any(cluster["kind"] != "asynchronous" for cluster in history["cluster"])
+
+
 def recovers(history):
     for step in history["round"]:
         if step["healthy"] is None or step["healthy"] - step["end"] > RECOVERY_SECONDS:
@@ -43,9 +50,12 @@ def recovers(history):
 
 
 def writes_return(history):
+    """By themselves, or after the next step that status has named in time."""
     rows = acknowledged(history, ["endpoint"])
     for step in history["round"]:
-        if not any(step["end"] <= row["sent"] and row["at"] <= step["end"] + CONTROL_SECONDS for row in rows):
+        advised = (each for each in history["unblocked"] if 0 <= each["start"] - step["end"] <= CONTROL_SECONDS)
+        deadline = max(each["end"] for each in (step, *advised)) + CONTROL_SECONDS
+        if not any(step["end"] <= row["sent"] and row["at"] <= deadline for row in rows):
             yield f"no write for {CONTROL_SECONDS} s after: {step['step']}; compare it with --plain"
 
 
@@ -55,10 +65,10 @@ def lost_rows(history):
 
 
 def keeps_synchronous_rows(history):
-    """No schedule forces a failover."""
-    lost = [row["n"] for row in lost_rows(history) if row["synchronous"]]
+    """In synchronous mode, that includes the rows that a leader has acknowledged without a standby."""
+    lost = [row["n"] for row in lost_rows(history) if row["synchronous"] or is_synchronous(history)]
     if lost:
-        yield f"{len(lost)} synchronous rows are lost, first {lost[0]}"
+        yield f"{len(lost)} acknowledged rows are lost, first {lost[0]}"
 
 
 def reports_losses(history):
@@ -86,7 +96,7 @@ def has_one_writer(history):
         first.setdefault(row["timeline"], row)
         for newer in first.values():
             is_other = newer["timeline"] > row["timeline"] and newer["server"] != row["server"]
-            if is_other and row["at"] - newer["at"] > DETECTION_SECONDS:
+            if is_other and row["at"] - newer["at"] > DETECTION_SECONDS[is_synchronous(history)]:
                 late[row["timeline"]] = row["at"] - newer["at"]
     for timeline, seconds in late.items():
         yield f"timeline {timeline} acknowledged a row through the endpoint {seconds:.0f} s after a later one"

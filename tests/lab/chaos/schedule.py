@@ -1,6 +1,6 @@
 """CLUSTER SEED FAULTS [single]: prints a random schedule for the scenario `chaos`.
 
-The first line is "cluster default" or "cluster full". Each other line is one step, and can be deleted to shorten the schedule:
+The first line is "cluster" and one of default, asynchronous and full. Each other line is one step, and can be deleted to shorten the schedule:
 
     do ACTION                                  what a DBA does
     during DELAY OPERATION                     what a DBA does with Howdah, DELAY seconds after the next fault has begun
@@ -41,17 +41,25 @@ NETWORK = {"cut", "split", "packet-loss"} | PORTS
 ACTIONS = """pc-pause pc-pause pc-switchover pc-restart pc-reinit pc-edit-config reload-haproxy reload-patroni
     switchover restart reinit backup deploy""".split()
 OPERATIONS = "switchover switchover restart restart-leader deploy reinit backup update advice advice advice".split()
-LIMITS = [10, 25, 30, 40, 70]  # retry_timeout, primary_start_timeout, ttl, the fence, and the failover after it
+LIMITS = [6, 15, 20, 25, 35]  # about retry_timeout, wal_sender_timeout, ttl and the fence, and the failovers after them
+ASYNCHRONOUS_LIMITS = [
+    10,
+    25,
+    30,
+    40,
+    70,
+]  # retry_timeout, primary_start_timeout, ttl, the fence, and the failover after it
 
 
-def duration(rng):
-    return rng.choice(LIMITS) + rng.randint(-4, 4) if rng.random() < 0.6 else rng.randint(2, 120)
+def duration(rng, cluster):
+    limits = ASYNCHRONOUS_LIMITS if cluster == "asynchronous" else LIMITS
+    return rng.choice(limits) + rng.randint(-4, 4) if rng.random() < 0.6 else rng.randint(2, 120)
 
 
 def choose_fault(rng, cluster):
     kinds = [kind for kind in VICTIMS if kind != "pooler-hangs" or cluster == "full"]
     kind, victim = rng.choice([(kind, victim) for kind in kinds for victim in VICTIMS[kind]])
-    return kind, victim, duration(rng)
+    return kind, victim, duration(rng, cluster)
 
 
 def can_overlap(first, second):

@@ -326,7 +326,7 @@ def rewound_and_idle(scene):
     scene.deploy("before")
     old = scene.cluster.status()["leader"]
     lab("cut", old)
-    on(old, "runuser -u postgres -- psql -qX -d postgres -c 'create table alone ()'")
+    on(old, "runuser -u postgres -- psql -qX -d postgres -c \"select pg_logical_emit_message(false, 'alone', '', flush => true)\"")
     lab("kill", old)
     await_that("another member leads", lambda: scene.cluster.status().get("leader") not in ("", None, old))
     new = scene.cluster.status()["leader"]

@@ -16,7 +16,7 @@ case_reload-then-failover() {
     outlast 5
     ! application_has_ended pgbench-direct || die "the reload has ended a session"
     cut_off "$primary"
-    await 25 "the direct session ends before the leader lock expires" application_has_ended pgbench-direct
+    await 15 "the direct session ends before the leader lock expires" application_has_ended pgbench-direct
     writes_resume 50
 }
 # Clients without connect_timeout keep arriving, so HAProxy is still connecting some of them when it marks the server down.

@@ -6,7 +6,6 @@ isolate() {
     undo+=("$lab heal $1")
     cut_off "$@"
 }
-postmaster_of() { as_root "$1" head -n 1 "/var/run/postgresql/.s.PGSQL.5432.lock"; }
 
 fault_power() {
     undo+=("$lab start $*")
@@ -24,11 +23,9 @@ fault_split() {
 fault_packet-loss() { for host; do undo+=("$lab heal $host") && "$lab" degrade "$host"; done; }
 # DIRECTION PORT HOST: other hosts cannot reach this port of the host (in), or the host cannot reach theirs (out).
 block_port() {
-    local field=daddr table=howdah_$3_$1_$2
+    local field=daddr
     [[ $1 == in ]] || field=saddr
-    undo+=("nft delete table bridge $table")
-    nft -f - <<<"table bridge $table { chain drops { type filter hook prerouting priority 0
-        ip $field ${addresses[$3]} tcp dport $2 drop; }; }"
+    drop_on_bridge "$3_$1_$2" "ip $field ${addresses[$3]} tcp dport $2"
 }
 fault_postgres-port-in() { block_port in 5432 "$@"; }
 fault_postgres-port-out() { block_port out 5432 "$@"; }

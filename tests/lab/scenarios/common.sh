@@ -95,6 +95,12 @@ deploy() {
     ok "deploy ($name)"
 }
 
+# set_synchronous_mode on|off: of the running cluster
+set_synchronous_mode() {
+    edit "p.setdefault('patroni', {})['synchronous_mode'] = '$1'"
+    deploy "synchronous-$1"
+}
+
 # refuses NAME EXIT TEXT COMMAND...: the command ends with that code and says that text
 refuses() {
     local name=$1 code=$2 text=$3 rc=0
@@ -161,6 +167,13 @@ await() {
 # An unhealthy cluster has a leader too, or none: what status ends with is not the question here.
 leader() { { ctl status -o json 2>/dev/null || true; } | python3 -c 'import json,sys; print(json.load(sys.stdin)["leader"] or "")'; }
 healthy() { ctl status; }
+# For `await` after a failover that may have lost transactions, which is a problem until it is acknowledged. Leaves $work/status.json.
+healthy_after_losses() {
+    ! ctl status -o json >"$work/status.json" || return 0
+    json 'j["alerts"]' <"$work/status.json"
+    ! json 'j["unacknowledged_losses"] or sys.exit(1)' <"$work/status.json" || ctl history --acknowledge
+    return 1
+}
 password_of() { python3 -c 'import json,sys; print(json.load(open(sys.argv[1]))[sys.argv[2]])' "$secrets" "$1"; }
 
 # sql_through HOST PORT STATEMENT: over the network, as an application; run on a member because psql is there

@@ -1,10 +1,17 @@
 # shellcheck shell=bash
-# shellcheck disable=SC2154,SC2034 # shared with outages and chaos
-# The clusters of the scenarios `outages` and `chaos`, and the means to cause and end a fault.
+# shellcheck disable=SC2154,SC2034 # shared with the scenarios
+# The clusters of the scenarios `outages` and `chaos`, and the means to cause, observe and end a fault.
 # shellcheck source-path=SCRIPTDIR source=full-cluster.sh
 source "$(dirname "${BASH_SOURCE[0]}")/full-cluster.sh"
 
 alert_kinds() { { ctl status -o json 2>/dev/null || true; } | json '"\n".join([a["kind"] + " " + (a["host"] or "") for a in j["alerts"]] + ["healthy"] * j["healthy"])'; }
+writes_resume() { await "${1:-120}" "writes resume" has_written_since "$EPOCHREALTIME"; }
+# KIND HOST
+has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
+is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
+leader_has_not_changed() { [[ $(leader) == "$primary" ]] || die "$primary is no longer the leader"; }
+# SECONDS: lets a fault last that long, and requires a write afterwards.
+outlast() { await $(($1 + 90)) "writes continue after $1 s" has_written_since "$EPOCHREALTIME + $1"; }
 advance_slots() { sql "select pg_replication_slot_advance(slot_name, pg_current_wal_lsn()) from pg_replication_slots where slot_type = 'logical'; checkpoint"; }
 holder() { holders_of "$virtual_ip" lb1 lb2; }
 # A replica's copy of a slot is usable only when the slot no longer needs WAL from before that replica was built.
@@ -28,7 +35,10 @@ prepare_outage_cluster() {
             [[ $kind != named ]] || umount "$HOWDAH_LAB_SHARED" # the hosts keep it
         fi
         cluster=plain
-        project "$cluster" --extensions '' --filesystem "$([[ $kind == ext4 ]] && echo ext4 || echo xfs)"
+        local options=()
+        [[ $kind != ext4 ]] || options=(--filesystem ext4)
+        [[ $kind != asynchronous ]] || options=(--asynchronous)
+        project "$cluster" --extensions '' "${options[@]}"
         edit "p['postgres']['parameters']['wal_level'] = 'logical'
 p['postgres']['slots'] = [{'name': 'feed', 'database': 'app', 'plugin': 'test_decoding'}]"
         [[ $kind != named ]] || edit "p['backup'] = {'type': 'posix', 'path': '/shared/backups'}
@@ -66,6 +76,7 @@ suspend_unit() {
     undo+=("as_root $1 systemctl kill --signal=CONT ${*:2}")
     as_root "$1" systemctl kill --signal=STOP "${@:2}"
 }
+postmaster_of() { as_root "$1" head -n 1 "/var/run/postgresql/.s.PGSQL.5432.lock"; }
 # HOST PID
 suspend_process() {
     undo+=("as_root $1 kill -CONT $2")
@@ -76,6 +87,12 @@ patronictl_on() { as_root "$1" timeout 60 patronictl -c "/etc/patroni_$cluster.y
 drop_packets() {
     undo+=("as_root $1 nft delete table ip fault")
     as_root "$1" nft "add table ip fault; add chain ip fault in { type filter hook input priority -10; }; add rule ip fault in $2 drop"
+}
+# TABLE MATCH: the same on the lab's bridge, for hosts without nft
+drop_on_bridge() {
+    undo+=("nft delete table bridge howdah_$1")
+    nft -f - <<<"table bridge howdah_$1 { chain drops { type filter hook prerouting priority 0
+        $2 drop; }; }"
 }
 # The limit of two fences in an hour would otherwise make one case depend on another.
 forget_fences() {

@@ -34,6 +34,9 @@ CHOICES = {
 LISTED = {
     r"self_fencing": ["patroni.self_fencing"],
     r"primary_start_timeout": ["patroni.primary_start_timeout", "patroni.failover_preset"],
+    r"synchronous_mode": ["patroni.quorum_commit"],
+    r"maximum_lag_on_failover|ETCD_PRE_VOTE|can force an election": [],
+    r"\bttl|retry_timeout|timeout check|fastinter": ["patroni.failover_preset"],
     r"loop_wait": ["patroni.loop_wait", "patroni.failover_preset"],
     r"failsafe_mode": ["patroni.failsafe_mode", "patroni.failover_preset"],
     r"restore.test": ["backup.test.schedule"],

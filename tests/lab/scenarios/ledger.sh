@@ -4,14 +4,14 @@
 
 give_writer_password() { password_of database-owner/app | as_root app1 sh -c 'umask 077; sed "s/^/*:*:*:app:/" >/root/.pgpass'; }
 
-# ADDRESS PORT [TABLE-CLAUSE]
+# ADDRESS PORT [TABLE-CLAUSE]: set $ledger_sessions for a faster writer with so many sessions.
 start_ledger() {
     as_root app1 sh -c 'systemctl stop ledger 2>/dev/null; : >/root/ledger.log; cat >/root/ledger_writer.py' <"$root/tests/lab/scenarios/ledger_writer.py"
     superuser "$(leader)" app "create table if not exists ledger (n bigint primary key) ${3:-}; alter table ledger owner to app"
     : >"$work/ledger.discarded"
     : >"$work/ledger.optional"
     give_writer_password
-    as_root app1 systemd-run -q --collect --unit ledger -p StandardOutput=append:/root/ledger.log python3 /root/ledger_writer.py "$1" "$2" "${EPOCHSECONDS}000"
+    as_root app1 systemd-run -q --collect --unit ledger -p StandardOutput=append:/root/ledger.log python3 /root/ledger_writer.py "$1" "$2" "${EPOCHSECONDS}000" "${ledger_sessions:-0}"
     await 60 "the writer writes" has_written_since "$EPOCHREALTIME"
 }
 

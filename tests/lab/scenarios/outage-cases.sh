@@ -2,18 +2,11 @@
 # shellcheck disable=SC2154 # set by outages
 # The cases of the scenario `outages`. Each causes a fault, and checks the cluster while the fault lasts.
 
-writes_resume() { await "${1:-120}" "writes resume" has_written_since "$EPOCHREALTIME"; }
-# KIND HOST
-has_alert() { alert_kinds | tee "$work/alerts" && grep -qx "$1 $2" "$work/alerts"; }
-is_unhealthy_with() { has_alert "$@" && lacks -x healthy -- cat "$work/alerts"; }
 # HOST PYTHON: a condition on the report of its member check
 check_reports() { as_root "$1" cat "/run/member_check_$cluster/state.json" | json "($2) or sys.exit(str(j))" >/dev/null; }
 address_moves() { for host in lb1 lb2; do as_root "$host" journalctl -q -u "keepalived_$cluster" --since "@${started%.*}" -o cat || return; done; }
 address_has_not_moved() { [[ $kind != full ]] || lacks 'Entering' -- address_moves || die "keepalived has changed its state"; }
-leader_has_not_changed() { [[ $(leader) == "$primary" ]] || die "$primary is no longer the leader"; }
-# SECONDS: lets a fault last that long, and requires a write afterwards.
-outlast() { await $(($1 + 90)) "writes continue after $1 s" has_written_since "$EPOCHREALTIME + $1"; }
-allow_asynchronous_loss() { [[ $kind == full ]] || allow_lost "acknowledged > $EPOCHREALTIME - 5"; }
+allow_asynchronous_loss() { [[ $kind != asynchronous ]] || allow_lost "acknowledged > $EPOCHREALTIME - 5"; }
 
 cut_power() {
     "$lab" kill "$1" 2>/dev/null
@@ -144,6 +137,7 @@ blames_repository() {
 # MEMBER: becomes the only running member. It lacks WAL that only the archive has, and the repository does not respond.
 strand_member() {
     local lagging=$1 other
+    [[ $kind == asynchronous ]] || die "this case requires the cluster \"asynchronous\""
     other=$(printf '%s\n' "${members[@]}" | grep -vx -e "$primary" -e "$lagging")
     as_root "$lagging" systemctl stop "patroni_$cluster"
     fill_segments 1
@@ -247,10 +241,12 @@ case_repository-is-slow() {
     restore_has_every_row "${members[@]}"
 }
 
+# The fence can follow the report within seconds. hang-while-paused requires the report itself.
+reports_stall() { is_unhealthy_with commits-stalled "$primary" || is_unhealthy_with member-fenced "$primary"; }
 case_leader-disk-hangs() {
     forget_fences
     freeze "$primary" "$wal_disk"
-    await 40 "status reports the stall" is_unhealthy_with commits-stalled "$primary"
+    await 40 "status reports the stall" reports_stall
     writes_resume
     await 30 "status reports the fence" is_unhealthy_with member-fenced "$primary"
 }
@@ -282,6 +278,7 @@ case_hang-while-paused() {
     run pause --yes
     freeze "$primary" "$wal_disk"
     undo+=("ctl resume --yes")
+    await 40 "status reports the stall" is_unhealthy_with commits-stalled "$primary"
     await 90 "the leader does not fence itself" check_reports "$primary" 'j["is_fence_due"] and j["obstacle"] == "paused"'
 }
 case_leader-disk-fails() {
@@ -331,7 +328,7 @@ case_member-check-stops() {
 case_data-disk-hangs() {
     forget_fences
     freeze "$primary" /data1
-    await 40 "status reports the stall" is_unhealthy_with commits-stalled "$primary"
+    await 40 "status reports the stall" reports_stall
     await 360 "the leader fences itself" check_reports "$primary" 'j["fence"].get("kind") == "disk"'
     writes_resume
 }
@@ -351,11 +348,11 @@ case_hang-during-operation() {
     writes_resume
 }
 case_standby-disk-hangs() {
-    local standby
+    local standby=''
     forget_fences
     for _ in 1 2; do
         writes_resume
-        standby=$(sql "select application_name from pg_stat_replication where sync_state = 'sync'")
+        standby=$(sql "select application_name from pg_stat_replication where sync_state in ('sync', 'quorum') and application_name <> '$standby' limit 1")
         freeze "$standby" "$wal_disk"
         await 60 "status reports $standby" is_unhealthy_with member-stalled "$standby"
     done

@@ -8,7 +8,7 @@ from datetime import datetime, timezone
 
 from person import Lost
 
-ROLES = {"Leader": "leader", "Replica": "replica", "Sync Standby": "sync standby"}
+ROLES = {"Leader": "leader", "Replica": "replica", "Sync Standby": "sync standby", "Quorum Standby": "quorum standby"}
 CHIPS = {"Leader": "Leader", "Replica": "Replica", "Sync Standby": "Sync replica", "Quorum Standby": "Quorum replica"}
 UNITS = {"B": 1, "KiB": 1 << 10, "MiB": 1 << 20, "GiB": 1 << 30}
 

@@ -82,9 +82,8 @@ class Watch:
         steer.service(self.witness.replica(), "Patroni and PostgreSQL", f"patroni_{self.witness.cluster}")
         steer.reload(self.witness.leader())
 
-    def quicker(self):
-        """A shorter life for the leader's key, by the editor: what follows need not wait so long."""
-        self.changed = "ttl: " + self.steer.change_configuration("ttl", "20")
+    def configure(self):
+        self.changed = "ttl: " + self.steer.change_configuration("ttl", "22")
 
     def takeover(self):
         old = self.witness.leader()
@@ -118,7 +117,7 @@ class Watch:
 
 def main():
     watch = Watch(*sys.argv[1:7])
-    steps = sys.argv[7:] or ["compare", "operations", "quicker", "takeover", "failover", "etcd", "cut"]
+    steps = sys.argv[7:] or ["compare", "operations", "configure", "takeover", "failover", "etcd", "cut"]
     try:
         for name in ["open", *steps, "close"]:
             step = getattr(watch, name)

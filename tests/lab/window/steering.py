@@ -167,7 +167,7 @@ class Steering:
             return self.all_serve(rows)
 
         self.witness.await_list(f"{old} is back", serves, 90)
-        self.board.await_card(old, "Replica, OK", 30)
+        self.board.await_that(f"the card of {old} shows a healthy replica", lambda: "replica, ok" in self.board.text(old).lower(), 30)
         self.tell(f"{old} has its power again and is a replica, in the window too")
 
     def fail_over_from(self, old):

@@ -6,7 +6,7 @@ import sys
 import pytest
 
 sys.path.insert(0, str(pathlib.Path(__file__).parents[2] / "lab/chaos"))
-from advice import advised
+from advice import advised, advised_for_election
 from checker import violations
 from schedule import can_overlap, schedule
 
@@ -49,6 +49,7 @@ HISTORY = [
     losses(1, [19]),
     *(dict(event=event, rows=[*range(19), *range(90, 200)]) for event in ("surviving", "restored")),
 ]
+STALLED_ROUND = dict(event="round", step="", end=200, healthy=400)
 SECOND_WRITER = [row(at, writer, n=1) for at in (119, 124) for writer in ("pg1", "pg2")]
 
 
@@ -57,8 +58,14 @@ SECOND_WRITER = [row(at, writer, n=1) for at in (119, 124) for writer in ("pg1",
     [
         (None, []),
         ("recovers", [dict(event="round", step="", end=110, healthy=None)]),
-        ("writes_return", [dict(event="round", step="", end=200, healthy=400)]),
+        ("writes_return", [STALLED_ROUND]),
+        ("writes_return", [STALLED_ROUND, row(350, n=1)]),
+        (None, [STALLED_ROUND, dict(event="unblocked", start=260, end=280), row(350, n=1)]),
+        ("writes_return", [STALLED_ROUND, dict(event="unblocked", start=260, end=280), row(380, n=1)]),
+        ("writes_return", [STALLED_ROUND, dict(event="unblocked", start=300, end=320), row(350, n=1)]),
         ("keeps_synchronous_rows", [row(95, n=1000, synchronous=True)]),
+        ("keeps_synchronous_rows", [dict(event="cluster", kind="default")]),
+        (None, [dict(event="cluster", kind="asynchronous")]),
         ("reports_losses", [row(95, n=1000)]),
         ("reports_losses", [row(95, n=1000), losses(1, [1000])]),
         ("reports_losses", [losses(1, [18])]),
@@ -109,6 +116,20 @@ def test_a_seed_gives_one_schedule_with_the_requested_faults():
 def test_the_advice_is_the_command_of_the_first_group_if_it_changes_something(command, arguments):
     groups = [{"command": "howdahctl " + command}, {"command": "howdahctl deploy PROJECT"}]
     assert advised({"alert_groups": groups}) == arguments
+
+
+@pytest.mark.parametrize(
+    "kind, command, arguments",
+    [
+        ("no-leader", "howdahctl failover PROJECT MEMBER", "failover pg2"),
+        ("no-leader", "howdahctl logs PROJECT pg1", ""),
+        ("no-leader", None, ""),
+        ("timeline", "howdahctl reinit PROJECT pg1", ""),
+    ],
+)
+def test_only_a_command_of_the_alert_no_leader_unblocks_an_election(kind, command, arguments):
+    found = {"alerts": [{"kind": kind}], "alert_groups": [{"alerts": [0], "command": command}]}
+    assert advised_for_election(found, "pg2") == arguments
 
 
 @pytest.mark.parametrize(
