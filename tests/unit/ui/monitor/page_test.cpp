@@ -306,8 +306,10 @@ TEST_F(Monitor, AMembersLongStateTakesFurtherLines)
 
 TEST_F(Monitor, TheForecastCountsTheLastWritesAndIsWholeInTheSmallestWindow)
 {
-    for (const char *member : {"pg1", "pg2", "pg3"})
+    for (const char *member : {"pg1", "pg2", "pg3"}) {
         sample_.host(member).patroniConfig->insert("synchronous_mode", false);
+        sample_.host(member).patroniConfig->insert("maximum_lag_on_failover", 1 << 20);
+    }
     sample_.member("pg2").insert("role", "replica");
     sample_.setLag("pg2", 512 << 10U);
     sample_.setLag("pg3", 768 << 10U);
