@@ -5,9 +5,6 @@
 
 namespace howdah {
 
-/// Patroni's loop_wait while the members of a new cluster start. The last step of the deployment sets the project's value.
-inline constexpr int bootstrapLoopWait = 2;
-
 /// /etc/patroni_<cluster>.yml of one member. Holds passwords.
 [[nodiscard]] YamlNode::Map patroniConfig(const PlanContext &context, const Host &host);
 [[nodiscard]] QByteArray patroniFileText(const PlanContext &context, const Host &host);
