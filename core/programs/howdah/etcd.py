@@ -41,9 +41,10 @@ class Etcd:
         """Empty if the key does not exist."""
         return "".join(decoded(pair, "value") for pair in self.call("kv/range", encoded(key=key)).get("kvs", []))
 
-    def below(self, directory: str) -> Dict[str, Any]:
+    def below(self, directory: str, revision: str = "") -> Dict[str, Any]:
         """By the rest of the key. Values that are JSON are parsed if they are objects; the others stay text."""
-        pairs = self.call("kv/range", key_range(directory)).get("kvs", [])
+        body = dict(key_range(directory), revision=revision) if revision else key_range(directory)
+        pairs = self.call("kv/range", body).get("kvs", [])
         texts = {decoded(pair, "key")[len(directory) + 1 :]: decoded(pair, "value") for pair in pairs}
         return {key: json.loads(text) if text.startswith("{") else text for key, text in texts.items()}
 

@@ -8,7 +8,7 @@ import os
 import time
 from typing import Any, Dict, List, Optional
 
-from howdah.etcd import Etcd, decoded, encoded, key_range
+from howdah.etcd import Etcd, encoded
 from howdah.member.losses import Report
 from howdah.member.processes import read
 from howdah.member.settings import Settings
@@ -36,13 +36,11 @@ def keys_at_election(etcd: Etcd, cluster: str) -> Dict[str, Any]:
     if not lock:
         return {}
     try:
-        pairs = etcd.call("kv/range", dict(key_range(directory), revision=lock[0]["create_revision"])).get("kvs", [])
+        return etcd.below(directory, lock[0]["create_revision"])
     except ConnectionError as error:
         if "compacted" in str(error):
             return {}
         raise
-    texts = {decoded(pair, "key")[len(directory) + 1 :]: decoded(pair, "value") for pair in pairs}
-    return {key: json.loads(text) if text.startswith("{") else text for key, text in texts.items()}
 
 
 def covered_leader(keys: Dict[str, Any], member: str) -> str:
