@@ -24,7 +24,8 @@ Command stopTemporaryChanges(const QStringList &units)
 
 Command raiseSynchronousCount(const TemporaryChange &change, const QString &cluster, int replicas)
 {
-    return startTemporaryChange(change, "add_synchronous_standbys.sh", {cluster, QString::number(replicas)})
+    return startTemporaryChange(change, "add_synchronous_standbys.sh",
+                                {cluster, QString::number(replicas), QString::number(change.limit.count())})
         .shownAs(WorkflowText::tr("set synchronous_node_count to %1 for at most %2 s")
                      .arg(replicas)
                      .arg(change.limit.count()));

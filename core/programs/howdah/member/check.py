@@ -31,6 +31,7 @@ from howdah.member.settings import Settings, read_settings
 from howdah.member.shutdown import ShutdownWatch
 from howdah.member.start_watch import StartWatch
 from howdah.member.stream_mark import MARK_PERIOD, StreamMark
+from howdah.member.temporary_settings import TemporarySettingsWatch
 from howdah.member.timelines import SharedHistories, cache_archived_histories
 from howdah.member.wal_directory import WAL_COMMAND, Wal
 from howdah.site.watch import SiteWatch
@@ -209,6 +210,7 @@ def main() -> None:
     repeat(1, check.share_losses)
     repeat(2, check.start.run)
     repeat(5, ScheduledRestartWatch(check.settings, check.start.reports).run)
+    repeat(15, TemporarySettingsWatch(check.settings, check.activity).run)
     repeat(0.5, check.logins.run)
     repeat(5, check.slots.run)
     repeat(1, check.write_state)

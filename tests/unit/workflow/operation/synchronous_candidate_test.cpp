@@ -47,7 +47,7 @@ protected:
 TEST_F(SynchronousCandidate, IsMadeOneOnlyIfPatroniWouldNotChooseIt)
 {
     EXPECT_EQ(stepsOf(Switchover{"pg3"}), QStringList());
-    EXPECT_EQ(stepsOf(Switchover{"pg2"}), QStringList({"pg1/standbys howdah-switchover-demo 600 0 demo 2 wait",
+    EXPECT_EQ(stepsOf(Switchover{"pg2"}), QStringList({"pg1/standbys howdah-switchover-demo 600 0 demo 2 600 wait",
                                                        "pg1/standbys-undo howdah-switchover-demo"}));
     status_.patroni.quorumCommit = QuorumCommit::On;
     EXPECT_EQ(stepsOf(Switchover{"pg2"}), QStringList("pg1/standbys wait"));
@@ -58,7 +58,8 @@ TEST_F(SynchronousCandidate, IsMadeOneOnlyIfPatroniWouldNotChooseIt)
 TEST_F(SynchronousCandidate, ConfirmsEveryCommitAroundAScheduledTimeUnlessThatIsCanceled)
 {
     const QDateTime at = QDateTime::fromSecsSinceEpoch(2'000'000'000);
-    EXPECT_EQ(stepsOf(Switchover{"pg3", at}), QStringList("pg1/standbys howdah-scheduled-demo 90 1999999955 demo 2"));
+    EXPECT_EQ(stepsOf(Switchover{"pg3", at}),
+              QStringList("pg1/standbys howdah-scheduled-demo 90 1999999955 demo 2 90"));
     status_.scheduled = {at, "pg1", "pg3"};
     EXPECT_EQ(stepsOf(CancelSwitchover{}), QStringList("pg1/standbys-undo howdah-scheduled-demo"));
 }
