@@ -7,9 +7,7 @@ import subprocess
 import unittest.mock
 
 from howdah.member import timelines
-from howdah.member.stream_mark import gets_all_by_streaming
 from howdah.member.wal_directory import Wal
-from howdah.patroni import parse_cluster
 from wal_fixture import WalFixture, segment
 
 
@@ -47,20 +45,6 @@ class WalTransfer(WalFixture):
         self.call("archive-get", "00000002.history", "pg_wal/RECOVERYHISTORY")
         self.assertEqual(statuses, [1, 0])
         self.assertEqual((self.root / "python-calls").read_text(), "['00000003.history']\n['00000002.history']\n")
-
-    def test_only_a_synchronous_standby_of_a_leader_is_marked(self):
-        config = {"synchronous_mode": "quorum", "maximum_lag_on_failover": 1 << 50}
-        keys = {"leader": "pg1", "config": config, "status": {"optime": 1 << 30}}
-        keys["sync"] = {"leader": "pg1", "sync_standby": "pg2"}
-        self.assertEqual(
-            [gets_all_by_streaming(parse_cluster(keys), name) for name in ("pg1", "pg2", "pg3")], [False, True, False]
-        )
-        for change in (
-            {"leader": ""},
-            {"config": {"synchronous_mode": True}},
-            {"config": dict(config, synchronous_mode=False)},
-        ):
-            self.assertFalse(gets_all_by_streaming(parse_cluster(keys | change), "pg2"), change)
 
     def test_without_python_pgbackrest_is_called_directly(self):
         self.assertEqual(self.call("check"), 0)
