@@ -41,6 +41,14 @@ run_operation() {
     say "$2: howdahctl ${command[*]} exits with $exit_code $(json 'j["error"]["code"]' <"$results/operation.json" 2>/dev/null || true)"
 }
 
+# Whoever has stopped a member on an alert's advice starts it again when the fault has ended.
+start_stopped_member() {
+    local command
+    [[ -e $results/operation ]] || return 0
+    read -ra command <<<"$(json 'j["command"]' <<<"{$(<"$results/operation")}")"
+    [[ ${command[0]} != stop ]] || ctl start "${command[@]:1}" >>"$results/steps.log" 2>&1 || say "start has failed: $(tail -n 2 "$results/steps.log")"
+}
+
 # After the cluster has recovered: adds whether the backup or the setting exists, and completes a deployment.
 record_operation() {
     local fields found=null
