@@ -21,6 +21,7 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/patroni/leader_lock_fix.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
 #include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/patroni/settings_safety.h"
@@ -282,6 +283,7 @@ FactRequest factRequest(const Project &project, const Host &host)
         request.directories << removalNote(project.cluster);
         askForTakeOver(project, host, request);
         askForLayout(project, request);
+        request.files << leaderLockFixFile;
         for (const QString &home : homes) {
             request.files << home + QStringLiteral("/hba_proto.txt") << home + QStringLiteral("/.ldaprc");
             request.directories << paths.pgpass(home);

@@ -14777,6 +14777,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>if that is too slow, give a distant member the tags nosync and nofailover, or set patroni.synchronous_mode to off, with which a failover can lose commits</source>
         <translation>ist das zu langsam, geben Sie einem entfernten Mitglied die Tags nosync und nofailover, oder setzen Sie patroni.synchronous_mode auf off, womit ein Failover Commits verlieren kann</translation>
     </message>
+    <message>
+        <source>Restart Patroni, but not PostgreSQL, to load a fix for its leader lock</source>
+        <translation>Patroni, aber nicht PostgreSQL, neu starten, um eine Korrektur für die Leader-Sperre zu laden</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -15331,6 +15335,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Stop managing database %1; it is not dropped</source>
         <translation>Datenbank %1 nicht mehr verwalten; sie wird nicht gelöscht</translation>
+    </message>
+    <message>
+        <source>Connections through the load balancers can be interrupted for several seconds while Patroni restarts on %1</source>
+        <translation>Verbindungen über die Load-Balancer können für einige Sekunden unterbrochen werden, während Patroni auf %1 neu startet</translation>
     </message>
 </context>
 <context>

@@ -1,5 +1,6 @@
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
+#include "core/plan/recipes/patroni/leader_lock_fix.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/plan/summary/summary_parts.h"
@@ -23,6 +24,7 @@ struct InterruptedHosts {
     QStringList upgraded; ///< an OS upgrade or a reboot, which may or may not restart anything
     QStringList otherServers;
     QStringList poolers;
+    QStringList patroniAlone;
 };
 
 InterruptedHosts interruptedHosts(const Plan &plan)
@@ -32,6 +34,8 @@ InterruptedHosts interruptedHosts(const Plan &plan)
     InterruptedHosts hosts;
     for (const Step &step : plan.steps) {
         const QString kind = kindOfStep(step);
+        if (loadsLeaderLockFix(step))
+            hosts.patroniAlone << step.host;
         if (kind == u"os" || kind == u"reboot")
             hosts.upgraded << step.host;
         else if (step.restarts().isEmpty())
@@ -87,6 +91,10 @@ QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary
     if (!hosts.postgres.isEmpty())
         lines << SummaryText::tr("Sessions on %1 are disconnected when PostgreSQL restarts there")
                      .arg(commaList(hosts.postgres));
+    if (!hosts.patroniAlone.isEmpty())
+        lines << SummaryText::tr("Connections through the load balancers can be interrupted for several seconds while "
+                                 "Patroni restarts on %1")
+                     .arg(commaList(hosts.patroniAlone));
     if (context.initialized && !hosts.etcd.isEmpty() && context.project.withRole(Role::Etcd).size() < 3)
         lines << SummaryText::tr("Writes may be interrupted while the only etcd member restarts");
     if (movesRestApi(context))

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/os/other_updaters.h"
+#include "core/plan/recipes/patroni/leader_lock_fix.h"
 #include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/users/ldap_files.h"
@@ -283,7 +284,7 @@ void HostCleanup::removeFiles(StepBuilder &step) const
                              {writeFilesCommand({{note, Secret(removalNoteText(context_, host_))}})}));
         ofMembers << QLatin1String(ClusterPaths::pc) << QLatin1String(ClusterPaths::copyLeader)
                   << QLatin1String(ClusterPaths::leadsHere) << QLatin1String(ClusterPaths::maintenanceSession)
-                  << QLatin1String(replicaLayoutPath)
+                  << QLatin1String(replicaLayoutPath) << leaderLockFixFile
                   << context_.platformOf(host_).postgresHome + QStringLiteral("/hba_proto.txt");
     }
     // The cluster's own files come last: the next plan finds an interrupted removal by them.

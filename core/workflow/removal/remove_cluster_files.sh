@@ -39,7 +39,7 @@ for path; do
         --state) remove_state "$path" ;;
         --files) remove_file "$path" ;;
     esac
-    case ${path%/*} in *.service.d | /etc/howdah/*) rmdir -- "${path%/*}" 2>/dev/null || : ;; esac
+    case ${path%/*} in *.service.d | */patroni-fix | /etc/howdah/*) rmdir -- "${path%/*}" 2>/dev/null || : ;; esac
 done
 systemctl daemon-reload
 sync -f /etc /var/lib

@@ -41,7 +41,7 @@ bool preparesHost(HostFacts &host, const QString &shown, const QStringList &args
         EXPECT_EQ(host.file(args.value(2)).kind, FileKind::File);
     } else if (shown.startsWith(QLatin1String("cp --parents"))) {
         EXPECT_EQ(host.file(args.last()).kind, FileKind::File);
-    } else if (shown.endsWith(QLatin1String("grep -m 1 Reloading"))) {
+    } else if (shown.endsWith(QLatin1String("grep -m 1 Reloading")) || shown.contains(u"--kill-whom=main")) {
         EXPECT_TRUE(host.patroni) << "there is no Patroni to reload";
     } else if (std::ranges::any_of(args, [](const QString &word) { return word.startsWith(u"settings."); })) {
         const bool isNew = input.contains("\"is_new\":true");

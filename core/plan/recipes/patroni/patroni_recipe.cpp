@@ -8,6 +8,7 @@
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/patroni/await_reload.h"
 #include "core/plan/recipes/patroni/configured_patroni.h"
+#include "core/plan/recipes/patroni/leader_lock_fix.h"
 #include "core/plan/recipes/patroni/member_tags.h"
 #include "core/plan/recipes/patroni/patroni_files.h"
 #include "core/plan/recipes/patroni/removed_member.h"
@@ -113,7 +114,7 @@ std::vector<ManagedFile> memberFiles(const PlanContext &context, const Host &hos
         {QLatin1String(ClusterPaths::pc), Secret(renderTemplate(QStringLiteral("pc"), {})), QStringLiteral("root"),
          QStringLiteral("root"), 0755},
     };
-    for (const std::vector<ManagedFile> &more : {ldapFiles(context, host), own})
+    for (const std::vector<ManagedFile> &more : {ldapFiles(context, host), own, leaderLockFixFiles(context, host)})
         files.insert(files.end(), more.begin(), more.end());
     return files;
 }
@@ -171,10 +172,12 @@ QByteArray unitFile(const PlanContext &context, const Host &host)
     values.text = {{QStringLiteral("cluster"), context.project.cluster},
                    {QStringLiteral("data_parent"), context.dataParent(host)},
                    {QStringLiteral("directories"), externalDirectories(context.project).join(QLatin1Char(' '))},
-                   {QStringLiteral("etcd"), context.project.etcdUnit()}};
+                   {QStringLiteral("etcd"), context.project.etcdUnit()},
+                   {QStringLiteral("fix_directory"), leaderLockFixDirectory}};
     const WatchdogMode watchdog = context.project.patroni.watchdog;
     values.flags = {
         {QStringLiteral("vendor"), !context.project.packages.repository.binDir.isEmpty()},
+        {QStringLiteral("lock_fix"), !leaderLockFixFiles(context, host).empty()},
         {QStringLiteral("watchdog"), watchdog != WatchdogMode::Off},
         {QStringLiteral("softdog"), watchdog == WatchdogMode::Softdog || watchdog == WatchdogMode::Required}};
     return renderTemplate(QStringLiteral("patroni_CLUSTER.service"), values);
@@ -373,11 +376,12 @@ void planMember(const PlanContext &context, const Host &host, PlanBuilder &plan)
     if (takeOver == OnChange::Reload && saysRunning(facts))
         awaitPatroniReload(context, step);
     awaitShownCertificate(context, host, settings, step);
-    settings.settle(step);
     // Who is to make the cluster may run, and never come to lead it.
     if ((starts && !runs) || !saysRunning(facts) || (leads && !context.initialized && !saysLeader(facts))
         || awaitsWatchdog(context, facts))
         step.add(waitUntilItRuns(context, host));
+    loadLeaderLockFix(context, host, unitChanges || settings.isMarked(), step);
+    settings.settle(step);
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), context.paths.patroniUnit(),
                                         QStringLiteral("-n"), QStringLiteral("80"), QStringLiteral("--no-pager"),
                                         QStringLiteral("-o"), QStringLiteral("cat")}));

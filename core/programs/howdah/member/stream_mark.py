@@ -45,7 +45,7 @@ class StreamMark:
                 self.compare_with(cluster.member(cluster.leader).url)
 
     def compare_with(self, leader_url: str) -> None:
-        """The mark of a standby whose leader does not respond expires before the leader lock does."""
+        """If the leader does not respond, the mark is left to expire, because a switchover may be in progress."""
         expires = float(read("/proc/uptime").split()[0]) + MARK_SECONDS
         written = self.settings.patroni(leader_url).status().written_lsn if leader_url else None
         if written is None:

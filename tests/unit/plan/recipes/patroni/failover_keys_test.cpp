@@ -1,3 +1,4 @@
+#include "core/plan/recipes/patroni/leader_lock_fix.h"
 #include "core/plan/summary/plan_summary.h"
 #include "core/project/availability/failover_preset.h"
 #include "tests/unit/plan/scenarios.h"
@@ -65,6 +66,27 @@ TEST(FailoverKeys, AreSetWithoutARestartAndKeptWhenUnmanaged)
     EXPECT_EQ(config["synchronous_mode"], "quorum");
     EXPECT_EQ(config["synchronous_mode_strict"], true);
     EXPECT_EQ(config["synchronous_node_count"], 2);
+}
+
+TEST(LeaderLockFix, IsLoadedOnceByAPatroniThatNeedsIt)
+{
+    Simulation simulation = withPatroni4();
+    usePatroni(simulation, "pg2", "3.0.3-1", "3.0.3");
+    usePatroni(simulation, "pg3", "3.0.2-1", "3.0.2");
+    const Plan plan = simulation.plan();
+    QStringList restarted;
+    for (const Step &step : plan.steps) {
+        if (loadsLeaderLockFix(step))
+            restarted << step.host;
+    }
+    EXPECT_EQ(restarted, QStringList("pg3"));
+    EXPECT_TRUE(summarizePlan(simulation.project, simulation.facts, plan).interrupts);
+    simulation.run();
+    EXPECT_EQ(simulation.facts["pg2"].file(leaderLockFixFile).kind, FileKind::Absent);
+    EXPECT_EQ(simulation.facts["pg3"].file(leaderLockFixFile).kind, FileKind::File);
+    EXPECT_TRUE(simulation.plan().isEmpty());
+    usePatroni(simulation, "pg3", "3.0.3-1", "3.0.3");
+    EXPECT_TRUE(simulation.plan().isEmpty());
 }
 
 TEST(FailoverKeys, AreRefusedIfOneMemberHasAnOlderPatroni)
