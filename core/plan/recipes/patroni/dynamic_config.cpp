@@ -223,8 +223,7 @@ static Map dynamicConfigWith(const PlanContext &context, const PatroniSettings &
         {QStringLiteral("loop_wait"), patroni.loopWait},
         {QStringLiteral("retry_timeout"), patroni.retryTimeout},
         {QStringLiteral("maximum_lag_on_failover"), patroni.maximumLagOnFailover},
-        // Without it whoever has the highest position wins, also one that a former election had left behind, and the rows since then
-        // are lost.
+        // Otherwise a member on an earlier timeline can win an election by its LSN, which loses the later commits.
         {QStringLiteral("check_timeline"), true},
         {QStringLiteral("synchronous_mode"), synchronousModeValue(patroni)},
         {QStringLiteral("synchronous_mode_strict"), patroni.synchronousMode == SynchronousMode::Strict},
