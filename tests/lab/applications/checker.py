@@ -1,4 +1,4 @@
-"""DIRECTORY: judges the calls of the clients, and prints each violation.
+"""DIRECTORY direct|pooled: judges the calls of the clients, and prints each violation.
 
 The directory has a file DRIVER-MODE-PORT.log for each client, `surviving` with the numbers in the table at the end, and
 `faults` with lines of "NAME START END".
@@ -26,7 +26,11 @@ def age_of(call, writes):
     return max(0, call["sent"] - min((at for _, at in missing), default=math.inf))
 
 
-def violations(clients, faults, surviving):
+def first_after_errors(calls):
+    return [call for before, call in zip(calls, calls[1:]) if before["result"] == "error"]
+
+
+def violations(clients, faults, surviving, is_pooled):
     done = {name: [call for call in calls if call["result"] != "error"] for name, calls in clients.items()}
     writes = sorted((call["result"], call["at"]) for name in done if "-write-" in name for call in done[name])
     numbers = [number for number, _ in writes]
@@ -48,19 +52,22 @@ def violations(clients, faults, surviving):
                     yield f"{name}: the read at {call['sent']:.0f} was {age_of(call, writes):.0f} s old"
         missed = [call for call in calls if call["result"] == "finished"]
         # A cancel misses a session on a replica that is drained, or has just lost its readers.
-        is_excused = all(is_near(faults, call, ["switchover", "stalled-replica"]) for call in missed)
+        # PgBouncer ignores it while the client waits for a server connection, as when all readers reconnect at once.
+        waiting = first_after_errors(clients[name]) if is_pooled else []
+        is_excused = all(call in waiting or is_near(faults, call, ["switchover", "stalled-replica"]) for call in missed)
         if missed and not (is_excused and name.endswith("-replica") and len(missed) <= len(calls) / 20):
             yield f"{name}: {len(missed)} queries ran on after their cancel"
         print(summary + (f", {len(missed)} cancels missed" if "-cancel-" in name else ""))
 
 
-def main(directory):
+def main(directory, route):
     clients = {path.stem: list(map(json.loads, path.open())) for path in sorted(directory.glob("*.log"))}
     faults = [(name, float(start), float(end)) for name, start, end in map(str.split, (directory / "faults").open())]
-    found = list(violations(clients, faults, set(map(int, (directory / "surviving").read_text().split()))))
+    surviving = set(map(int, (directory / "surviving").read_text().split()))
+    found = list(violations(clients, faults, surviving, route == "pooled"))
     print("\n".join(found[:40]))
     return 1 if found or not clients else 0
 
 
 if __name__ == "__main__":
-    sys.exit(main(pathlib.Path(sys.argv[1])))
+    sys.exit(main(pathlib.Path(sys.argv[1]), sys.argv[2]))
