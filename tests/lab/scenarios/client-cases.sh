@@ -88,6 +88,28 @@ case_blocked-sessions() {
     wait "${clients[@]}"
 }
 
+# The reply is never acknowledged, so no keepalive is sent. A client that only stops reading must keep its session meanwhile.
+case_lost-during-reply() {
+    local route host port since=$EPOCHSECONDS routes=("$balancer:5000" "$balancer:6432" "$(address "$primary"):5432")
+    as_root app1 mkfifo /root/resume
+    undo+=("as_root app1 rm /root/resume")
+    as_root app1 env HOME=/root bash -c "psql -XAtqw -h $balancer -p 6432 -U app app -c 'copy (select generate_series(1, 9000000)) to stdout' |
+        { read -r </root/resume; wc -l; }" >"$work/slow.out" &
+    for route in "${routes[@]}"; do
+        IFS=: read -r host port <<<"$route"
+        as_root lb2 systemd-run -q --collect -E HOME=/root psql -XAtqw -h "$host" -p "$port" -U app app -c "select pg_advisory_lock($port)" \
+            -c "select pg_sleep(10), repeat('x', 1000)" -c '\! sleep 300'
+    done
+    await 8 "three clients hold a lock" has_session "$primary" "(select count(*) from pg_locks where locktype = 'advisory') = 3"
+    cut_off lb2
+    await 150 "the locks are released" has_no_session "pid in (select pid from pg_locks where locktype = 'advisory')"
+    await 150 "the slow reader has paused for longer" has_lasted 140 "$since"
+    as_root app1 sh -c 'echo >/root/resume'
+    wait $!
+    [[ $(<"$work/slow.out") == 9000000 ]] || die "the slow reader has got $(<"$work/slow.out") rows"
+    ok "a slow reader keeps its session"
+}
+
 case_failing-statements() {
     local statements=()
     for _ in $(seq 100); do statements+=(begin rollback); done
