@@ -36,6 +36,7 @@ foreach(folder IN ITEMS project import secrets tls tools facts render resource p
     howdah_unit_tests(${folder} LIBS howdah_${folder} howdah_test_support)
 endforeach()
 target_link_libraries(unit_plan PRIVATE howdah_plan_fixtures)
+target_link_libraries(unit_cluster PRIVATE howdah_workflow)
 target_link_libraries(unit_project PRIVATE howdah_secrets)
 howdah_unit_tests(base LIBS howdah_base howdah_test_support LABELS threads)
 howdah_unit_tests(remote LIBS howdah_remote howdah_test_support LABELS loopback threads)

@@ -44,8 +44,17 @@ std::vector<Note> Step::notes() const
 std::vector<Loss> Plan::losses() const
 {
     std::vector<Loss> all;
+    addNew(all, ownLosses);
     for (const Step &step : steps)
         addNew(all, step.losses());
+    return all;
+}
+
+std::vector<Note> Plan::notes() const
+{
+    std::vector<Note> all = ownNotes;
+    for (const Step &step : steps)
+        std::ranges::copy(step.notes(), std::back_inserter(all));
     return all;
 }
 

@@ -55,11 +55,15 @@ struct Step {
 /// Empty = the hosts are as the project wants them.
 struct Plan {
     std::vector<Step> steps;
-    std::vector<Error> blocked;  ///< with any of these nothing may run
-    std::vector<Trial> trials{}; ///< that have yet to run; they come before the first step
+    std::vector<Error> blocked;    ///< with any of these nothing may run
+    std::vector<Trial> trials{};   ///< that have yet to run; they come before the first step
+    std::vector<Loss> ownLosses{}; ///< that belong to no single change
+    std::vector<Note> ownNotes{};
 
     [[nodiscard]] bool isEmpty() const { return steps.empty() && blocked.empty(); }
+    /// Its own, and those of its steps.
     [[nodiscard]] std::vector<Loss> losses() const;
+    [[nodiscard]] std::vector<Note> notes() const;
     [[nodiscard]] const Step *find(const QString &id) const;
 };
 

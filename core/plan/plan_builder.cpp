@@ -158,12 +158,12 @@ Plan PlanBuilder::finish(const Redactor &redactor) const
     }
     Plan plan{inReadingOrder(std::move(kept)), blocked_, trials_};
     if (!plan.steps.empty())
-        std::ranges::copy(warnings_, std::back_inserter(plan.steps.front().changes.front().notes));
+        plan.ownNotes = warnings_;
     for (const Error &error : postponed_) {
         if (plan.steps.empty())
             plan.blocked.push_back(error);
         else
-            plan.steps.front().changes.front().notes.push_back({error.what, error.hint});
+            plan.ownNotes.push_back({error.what, error.hint});
     }
     for (Error &error : plan.blocked)
         error.evidence = redactor.redact(error.evidence);

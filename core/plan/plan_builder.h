@@ -47,7 +47,7 @@ public:
     void refuse(Error error) { blocked_.push_back(std::move(error)); }
     /// For what was left out because a fact is unread. Other steps may repair the cause, so this is a refusal only if there are none.
     void postpone(Error error) { postponed_.push_back(std::move(error)); }
-    /// Shown with the first step; dropped if there is none.
+    /// Dropped if the plan has no step.
     void warn(Note note) { warnings_.push_back(std::move(note)); }
     void addTrial(Trial trial) { trials_.push_back(std::move(trial)); }
     /// Whether one of these steps was added, with a change.

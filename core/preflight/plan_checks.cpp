@@ -123,7 +123,12 @@ void fact_check::planned(const PreflightInput &input, PreflightItems &items)
                               loss.facts.join(u' '));
         }
     }
+    for (const Loss &loss : wanted.ownLosses)
+        items.warning({}, "plan", PreflightText::tr("the deployment gives up %1").arg(loss.what),
+                      loss.facts.join(u' '));
     tellOwnPasswords(input, wanted, items);
+    for (const Note &note : wanted.ownNotes)
+        items.warning({}, "plan", PreflightText::tr("the deployment %1").arg(note.what), note.hint);
     for (const Step &step : wanted.steps) {
         for (const Note &note : step.notes())
             items.warning(step.host, "plan", PreflightText::tr("the deployment %1").arg(note.what), note.hint);

@@ -72,16 +72,15 @@ void applyConditions(const WorkflowInfo &info, Prepared &prepared)
             forecast = {.title = forecast.title, .effects = {}, .refused = plan.blocked.front()};
             return;
         }
-        Change &first = plan.steps.front().changes.front();
         if (!forecast.warnings.contains(condition.what)) {
             forecast.warn(condition.what);
             if (info.isDeployment) // its preview shows the plan instead of the forecast
-                first.notes.push_back(
+                plan.ownNotes.push_back(
                     {WorkflowText::tr("runs despite a problem: %1").arg(condition.what), condition.next});
         }
         const Loss risk = riskOf(condition, prepared.project);
-        if (condition.gate == Gate::Confirm && std::ranges::count(first.losses, risk) == 0) {
-            first.losses.push_back(risk);
+        if (condition.gate == Gate::Confirm && std::ranges::count(plan.ownLosses, risk) == 0) {
+            plan.ownLosses.push_back(risk);
             forecast.peril.losses.push_back(risk);
             forecast.peril.name = prepared.project.cluster;
             forecast.danger = 3;

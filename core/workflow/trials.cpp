@@ -60,7 +60,6 @@ void applyFinding(const TrialFinding &finding, Plan &plan)
 {
     const QString hosts = finding.hosts.join(QStringLiteral(", "));
     const QString setting = finding.setting.isEmpty() ? WorkflowText::tr("this configuration") : finding.setting;
-    Change &first = plan.steps.front().changes.front();
     if (finding.verdict == u"refused")
         plan.blocked.push_back(refusal(
             "setting-rejected",
@@ -69,16 +68,16 @@ void applyFinding(const TrialFinding &finding, Plan &plan)
             finding.hint.isEmpty() ? Advice(WorkflowText::tr("Correct the value in the project. Nothing was changed."))
                                    : finding.hint));
     else if (finding.verdict == u"harmful")
-        first.losses.push_back({WorkflowText::tr("ordinary client transactions, which fail with %1").arg(setting),
-                                {finding.message},
-                                false});
+        plan.ownLosses.push_back({WorkflowText::tr("ordinary client transactions, which fail with %1").arg(setting),
+                                  {finding.message},
+                                  false});
     else if (finding.verdict == u"existing")
-        first.notes.push_back({WorkflowText::tr("does not repair %1 on %2, which already fails with %3: %4")
-                                   .arg(finding.program, hosts, setting, finding.message),
-                               WorkflowText::tr("correct that before the service is restarted")});
+        plan.ownNotes.push_back({WorkflowText::tr("does not repair %1 on %2, which already fails with %3: %4")
+                                     .arg(finding.program, hosts, setting, finding.message),
+                                 WorkflowText::tr("correct that before the service is restarted")});
     else
-        first.notes.push_back({WorkflowText::tr("could not be tried on %1: %2").arg(hosts, finding.message),
-                               WorkflowText::tr("check the changed values yourself")});
+        plan.ownNotes.push_back({WorkflowText::tr("could not be tried on %1: %2").arg(hosts, finding.message),
+                                 WorkflowText::tr("check the changed values yourself")});
 }
 
 } // namespace
@@ -110,7 +109,7 @@ void tryPlan(Plan &plan, const Transports &transports, const Redactor &redactor,
     for (const TrialFinding &finding : merged)
         applyFinding(finding, plan);
     if (const std::optional<Note> slow = roundTripWarning(printed))
-        plan.steps.front().changes.front().notes.push_back(*slow);
+        plan.ownNotes.push_back(*slow);
 }
 
 void tryPlan(Prepared &prepared, const Transports &transports, const std::stop_token &stop)

@@ -4,6 +4,7 @@
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/plan/context.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "ui/document/connection_dialog.h"
 #include "ui/document/tasks.h"
 #include "ui/monitor/alerts/acknowledge_dialog.h"

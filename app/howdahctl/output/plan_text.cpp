@@ -81,17 +81,22 @@ QJsonArray commandsJson(const std::vector<Command> &commands, QString (Command::
     return all;
 }
 
+QString lossText(const Loss &loss, const QString &prefix)
+{
+    QString text =
+        QStringLiteral("%1%2: %3\n").arg(prefix, QLatin1String(loss.hasCommits ? "DESTROYS" : "GIVES UP"), loss.what);
+    for (const QString &fact : loss.facts)
+        text += QStringLiteral("%1  %2\n").arg(prefix, fact);
+    return text;
+}
+
 QString changeText(const Change &change, Shown &shown)
 {
     QString text = QStringLiteral("    %1\n").arg(change.summary);
     for (const QString &restart : change.restarts)
         text += QStringLiteral("      interrupts: %1\n").arg(restart);
-    for (const Loss &loss : change.losses) {
-        text +=
-            QStringLiteral("      %1: %2\n").arg(QLatin1String(loss.hasCommits ? "DESTROYS" : "GIVES UP"), loss.what);
-        for (const QString &fact : loss.facts)
-            text += QStringLiteral("        %1\n").arg(fact);
-    }
+    for (const Loss &loss : change.losses)
+        text += lossText(loss, QStringLiteral("      "));
     for (const Note &note : change.notes)
         text += noteText(note, QStringLiteral("      "));
     if (shown.detail == PlanDetail::Steps)
@@ -174,6 +179,10 @@ QString planText(const Plan &plan, PlanDetail detail)
         if (!error.hint.isEmpty())
             text += QStringLiteral("         %1\n").arg(error.hint);
     }
+    for (const Loss &loss : plan.ownLosses)
+        text += lossText(loss, {});
+    for (const Note &note : plan.ownNotes)
+        text += noteText(note, {});
     QSet<QString> hosts;
     Shown shown{detail};
     for (const Step &step : plan.steps) {
@@ -197,6 +206,8 @@ QString planText(const Plan &plan, PlanDetail detail)
 QString notesText(const Plan &plan)
 {
     QString text;
+    for (const Note &note : plan.ownNotes)
+        text += noteText(note, {});
     for (const Step &step : plan.steps) {
         for (const Note &note : step.notes())
             text += noteText(note, step.host + QStringLiteral(": "));
@@ -216,8 +227,15 @@ QString reductionsText(const PlanSummary &summary)
 
 QJsonObject planJson(const Plan &plan)
 {
+    // The format has losses and notes only in changes.
+    std::vector<Step> listed = plan.steps;
+    if (!listed.empty()) {
+        Change &first = listed.front().changes.front();
+        first.losses.insert(first.losses.end(), plan.ownLosses.begin(), plan.ownLosses.end());
+        first.notes.insert(first.notes.end(), plan.ownNotes.begin(), plan.ownNotes.end());
+    }
     QJsonArray steps;
-    for (const Step &step : plan.steps) {
+    for (const Step &step : listed) {
         QJsonArray changes;
         for (const Change &change : step.changes) {
             QJsonArray diffs;

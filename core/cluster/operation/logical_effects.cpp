@@ -184,27 +184,4 @@ std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const Clu
     return named;
 }
 
-OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterStatus &status)
-{
-    const QStringList names = slotNames(slotsToRelease(operation, status));
-    OperationForecast f{
-        Words::tr("Release the replication slots %1").arg(shortList(names)),
-        {Words::tr("Patroni creates each slot at the current WAL position, unless it exists."),
-         Words::tr("A consumer that resumes from its old position skips rows without an error. Reset "
-                   "each consumer first: for a subscriber, drop the subscription and truncate its tables.")},
-        2};
-    f.warnings << f.effects.last();
-    QStringList others = operation.names;
-    others.removeIf([&](const QString &name) { return names.contains(name); });
-    if (status.leader.isEmpty())
-        f.refused = refusal("no-leader", Words::tr("the cluster has no leader"),
-                            advise(Words::tr("run %1"), {taskCommand(TaskId::Recover)}));
-    else if (!others.isEmpty())
-        f.refused = refusal("nothing-to-do", Words::tr("replication slot %1 is not withheld").arg(others.first()),
-                            advise(Words::tr("%1 lists the withheld slots"), {taskCommand(TaskId::Status)}));
-    else if (names.isEmpty())
-        f.refused = refusal("nothing-to-do", Words::tr("no replication slot is withheld"), {});
-    return f;
-}
-
 } // namespace howdah

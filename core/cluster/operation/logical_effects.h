@@ -27,6 +27,5 @@ namespace howdah {
 
 /// The withheld slots that the operation names.
 [[nodiscard]] std::vector<LogicalSlot> slotsToRelease(const ReleaseSlots &operation, const ClusterStatus &status);
-[[nodiscard]] OperationForecast releaseForecast(const ReleaseSlots &operation, const ClusterStatus &status);
 
 } // namespace howdah

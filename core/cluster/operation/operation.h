@@ -1,9 +1,7 @@
 #pragma once
 
 #include "core/base/guard.h"
-#include "core/cluster/rest_request.h"
 #include "core/cluster/status/cluster_status.h"
-#include "core/remote/command.h"
 
 #include <QDateTime>
 
@@ -11,11 +9,12 @@
 
 namespace howdah {
 
-/// What a DBA can ask of a running cluster.
+// What a DBA can ask of a running cluster. Each operation has an OperationHandler in core/workflow/operation/handlers.
 
 struct Switchover {
-    QString candidate{}; ///< "" = whoever is best
-    QDateTime at{};      ///< invalid = now
+    QString candidate{};          ///< "" = whoever is best
+    QDateTime at{};               ///< invalid = now
+    bool followsRestarts = false; ///< the run restarts the candidate first, so its present role and state do not count
     bool operator==(const Switchover &) const = default;
 };
 /// How long a switchover that starts now lets a running backup finish.
@@ -36,6 +35,7 @@ struct RollingRestart {
     enum class Of { Replicas, All };
     Of of = Of::Replicas;
     bool onlyPending = false; ///< only those that wait for a restart
+    bool inPlace = false;     ///< no switchover replaces the leader's pending restart
     bool operator==(const RollingRestart &) const = default;
 };
 struct Reload {
@@ -104,52 +104,5 @@ struct OperationForecast {
     }
     void warn(const QString &sentence) { warn(QStringList{sentence}); }
 };
-
-/// Pure, but for the language: that of the program.
-[[nodiscard]] OperationForecast forecast(const Operation &operation, const Project &project,
-                                         const ClusterStatus &status);
-
-/// The same with its candidate named, where that was left open and it begins now: whoever agrees to it knows who leads then. Pure.
-[[nodiscard]] Operation decided(const Operation &operation, const ClusterStatus &status);
-
-/// "restart of pg1", in English whatever the program speaks: for what is written on hosts.
-[[nodiscard]] QString operationName(const Operation &operation);
-
-/// The operations of which it consists, in the order in which they are carried out: nearly always itself alone. Pure.
-[[nodiscard]] std::vector<Operation> turnsOf(const Operation &operation, const ClusterStatus &status);
-
-/// Which host is asked, and what. Pure; only for an operation that is not refused, and is no series of others.
-struct OperationCall {
-    QString member;                   ///< the host, by the project's name
-    RestRequest request{};            ///< to Patroni there …
-    std::optional<Command> command{}; ///< … or this is run there instead
-};
-[[nodiscard]] OperationCall callFor(const Operation &operation, const ClusterStatus &status);
-/// Is it the host that answers, and not Patroni?
-[[nodiscard]] bool isForHost(const Operation &operation);
-
-enum class Answered {
-    Done,
-    Scheduled,
-    Refused, ///< nothing was changed
-    Unsure   ///< Patroni could not say: whether it happened is seen in the cluster
-};
-struct OperationAnswer {
-    Answered answered = Answered::Unsure;
-    QString text; ///< Patroni's own words
-};
-[[nodiscard]] OperationAnswer judge(const Operation &operation, const RestAnswer &answer);
-
-/// Can it be seen in the cluster whether it came to be? Of what cannot, only an answer tells.
-[[nodiscard]] bool leavesTrace(const Operation &operation);
-
-/// Has what was asked for come to be? Pure; asked again and again while nothing is certain.
-[[nodiscard]] bool isSettled(const Operation &operation, const ClusterStatus &before, const ClusterStatus &now);
-
-/// What a settled operation has left open, "" = nothing: "pg3 waits for another restart: max_connections (107 to 100)".
-[[nodiscard]] QString leftOpen(const Operation &operation, const ClusterStatus &now);
-
-/// How long to go on looking before giving up: from the cluster's ttl and loop_wait.
-[[nodiscard]] std::chrono::seconds settleLimit(const Operation &operation, const Project &project);
 
 } // namespace howdah

@@ -9,9 +9,9 @@
 
 namespace howdah {
 
-// What the files of operation.h share.
+// What the forecasts of operations share.
 
-/// In the language of the program; what is sent and recorded elsewhere is named by operationName().
+/// In the language of the program; what is written on hosts stays in English.
 struct Words {
     Q_DECLARE_TR_FUNCTIONS(howdah::Operation)
 };
@@ -38,23 +38,9 @@ struct Words {
     return member.lag ? Words::tr("last known lag: %1 bytes").arg(*member.lag) : Words::tr("lag unknown");
 }
 
-[[nodiscard]] OperationForecast forecastOf(const Switchover &operation, const Project &project,
-                                           const ClusterStatus &status);
-[[nodiscard]] OperationForecast forecastOf(const ServiceOrder &order, const Project &project,
-                                           const ClusterStatus &status);
-[[nodiscard]] OperationForecast forecastOf(const Pause &, const Project &, const ClusterStatus &status);
-[[nodiscard]] OperationForecast forecastOf(const Resume &, const Project &, const ClusterStatus &status);
-/// Does the service that the order is about do its work?
-[[nodiscard]] bool isServing(const ServiceOrder &order, const ClusterStatus &status);
-
 [[nodiscard]] inline QString iso(const QDateTime &time)
 {
     return time.toUTC().toString(Qt::ISODate);
 }
-
-/// Whether synchronous_node_count is raised for this switchover. That makes any replica a possible candidate, and ensures that it has every
-/// acknowledged commit at a scheduled time, when Howdah checks nothing.
-[[nodiscard]] bool waitsForAllReplicas(const Switchover &switchover, const Project &project,
-                                       const ClusterStatus &status);
 
 } // namespace howdah

@@ -187,10 +187,6 @@ void guardPrivilegedAccess(const PlanContext &context, Plan &plan)
     const std::vector<NewLogins> opened = privilegedLogins(policies.present, policies.wanted);
     if (opened.empty())
         return;
-    auto step = std::ranges::find(plan.steps, stepId(*context.leader, "settings"), &Step::id);
-    if (step == plan.steps.end())
-        step = std::ranges::find(plan.steps, stepId(*context.leader, "patroni"), &Step::id);
-    Change &change = (step == plan.steps.end() ? plan.steps.front() : *step).changes.front();
     QStringList roles;
     QStringList lines;
     for (const NewLogins &found : opened) {
@@ -200,11 +196,11 @@ void guardPrivilegedAccess(const PlanContext &context, Plan &plan)
     roles.removeDuplicates();
     const Advice hint = howToKeepClosed(context.project);
     if (context.initialized && (!policies.recorded || !privilegedLogins(*policies.recorded, policies.wanted).empty()))
-        change.losses.push_back(
+        plan.ownLosses.push_back(
             {PlanText::tr("the rule that keeps clients from logging in as %1").arg(roles.join(u", ")), lines << hint,
              false});
     else
-        change.notes.push_back(
+        plan.ownNotes.push_back(
             {PlanText::tr("lets clients log in as %1, with superuser or replication privileges").arg(shortList(roles)),
              hint});
 }

@@ -282,7 +282,7 @@ void guardFormerValues(const PlanContext &context, Plan &plan)
 {
     if (!context.initialized || plan.steps.empty())
         return;
-    std::vector<Loss> &losses = plan.steps.front().changes.front().losses;
+    std::vector<Loss> &losses = plan.ownLosses;
     // A repair must not wait for a Patroni that answers.
     if (const QString unread = whyValuesAreUnread(context); !unread.isEmpty())
         losses.push_back(

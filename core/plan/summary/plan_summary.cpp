@@ -194,6 +194,9 @@ int postgresVersionOn(const Project &project, const OsFacts &os)
 std::vector<PlanWarning> planNotes(const Plan &plan)
 {
     std::vector<PlanWarning> warnings;
+    warnings.reserve(plan.ownNotes.size());
+    for (const Note &note : plan.ownNotes)
+        warnings.push_back({SummaryText::tr("The deployment %1").arg(note.what), note.hint});
     for (const Step &step : plan.steps) {
         for (const Note &note : step.notes())
             warnings.push_back({SummaryText::tr("%1: the deployment %2").arg(step.host, note.what), note.hint});

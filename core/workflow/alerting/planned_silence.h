@@ -1,6 +1,9 @@
 #pragma once
 
-#include "core/cluster/operation/operation.h"
+#include <QDateTime>
+#include <QStringList>
+
+#include <optional>
 
 namespace howdah {
 
@@ -15,10 +18,6 @@ struct PlannedSilence {
 
     [[nodiscard]] bool cancels() const { return !schedule.isEmpty() && !at.isValid(); }
 };
-
-/// Absent without Howdah's own Prometheus, for an operation that interrupts nothing, and for a failover, which is an emergency.
-[[nodiscard]] std::optional<PlannedSilence> silenceOf(const Operation &operation, const Project &project,
-                                                      const QString &leader);
 
 /// The names of the alerts that it matches.
 [[nodiscard]] QStringList silencedAlerts(const PlannedSilence &silence);

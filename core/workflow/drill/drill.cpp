@@ -13,6 +13,7 @@
 #include "core/project/availability/virtual_ip.h"
 #include "core/project/network_address.h"
 #include "core/workflow/operation/client_effects.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "core/workflow/workflow_text.h"
 
 #include <algorithm>

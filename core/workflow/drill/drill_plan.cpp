@@ -113,7 +113,7 @@ public:
           project_(context.project),
           leader_(context.before.leader),
           writer_(drillWriterHost(drill, context.before)),
-          settle_(settleLimit(Switchover{}, context.project))
+          settle_(handlerOf(Switchover{})->waitLimit(context.project))
     {}
 
     Plan build(const Secret &password)
@@ -187,10 +187,12 @@ private:
         for (const QString &leader : leaders) {
             OperationContext context = context_;
             context.before.leader = leader;
-            Change change = operationChange(Switchover{candidate}, context);
+            const OperationRequest request = operationRequest(Switchover{candidate}, context);
             PoolerPause pause{leader, {candidate}};
-            if (pausesPooler(project_, facts_))
-                pause.preparation = takePreparation(change);
+            const bool pauses = pausesPooler(project_, facts_);
+            if (pauses)
+                pause.preparation = request.beforePause();
+            const Change change = pauses ? request.duringPause() : request.withoutPause();
             const bool isConditional = leaders.size() > 1;
             const QString title =
                 isConditional ? WorkflowText::tr("If %1 is the leader, switch over to %2").arg(leader, candidate)

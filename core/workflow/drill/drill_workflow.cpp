@@ -103,7 +103,7 @@ Plan DrillWorkflow::plan(const Snapshot &snapshot) const
     const OperationContext context{snapshot.project, clusterStatus(snapshot.project, snapshot.facts),
                                    snapshot.inputs.secrets.value(QLatin1String(secret_name::restApi))};
     Plan plan = planDrill(drill_, context, snapshot.facts, password_);
-    plan.steps.front().changes.front().losses = seen.peril.losses;
+    plan.ownLosses = seen.peril.losses;
     return plan;
 }
 

@@ -3,18 +3,12 @@
 #include "core/cluster/operation/leader_stop.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/project/availability/pooler.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
 
 namespace {
-
-bool isScheduledInterruption(const Operation &operation)
-{
-    const auto *switchover = std::get_if<Switchover>(&operation);
-    const auto *restart = std::get_if<Restart>(&operation);
-    return (switchover != nullptr && switchover->at.isValid()) || (restart != nullptr && restart->at.isValid());
-}
 
 QStringList noteSentences(const std::vector<Note> &notes)
 {
@@ -49,45 +43,22 @@ void addDrainEffects(OperationForecast &seen, const QStringList &replicas, const
 
 } // namespace
 
-QString interruptedLeader(const Operation &operation, const ClusterStatus &status)
-{
-    const auto *restart = std::get_if<Restart>(&operation);
-    const bool stopsLeader =
-        std::holds_alternative<Switchover>(operation) || (restart != nullptr && restart->member == status.leader);
-    return stopsLeader && !isScheduledInterruption(operation) ? status.leader : QString();
-}
-
-QString interruptedReplica(const Operation &operation, const ClusterStatus &status)
-{
-    if (isScheduledInterruption(operation))
-        return {};
-    if (const auto *switchover = std::get_if<Switchover>(&operation))
-        return switchover->candidate;
-    const auto *restart = std::get_if<Restart>(&operation);
-    return restart != nullptr && restart->member != status.leader ? restart->member : QString();
-}
-
 OperationForecast forecastForClients(const Operation &operation, const Project &project, const ClusterStatus &status,
                                      const ClusterFacts &facts)
 {
     OperationForecast seen = forecast(operation, project, status);
-    if (seen.refused)
+    if (seen.refused || handlerOf(operation)->traits().at.isValid())
         return seen;
-    if (isScheduledInterruption(operation) && hasPooler(project))
-        seen.warn(WorkflowText::tr("A scheduled operation cannot pause the pooler or drain a replica, so clients "
-                                   "of the pooler are disconnected too."));
-    if (isScheduledInterruption(operation) && std::holds_alternative<Restart>(operation) && !project.isForeign())
-        seen.effects << WorkflowText::tr("The member check cancels the restart if PostgreSQL is then not expected to "
-                                         "start. No setting is taken back automatically.");
     QStringList replicas;
-    const std::vector<Operation> turns = turnsOf(decided(operation, status), status);
-    for (const Operation &turn : turns) {
-        if (const QString leader = interruptedLeader(turn, status); !leader.isEmpty()) {
+    for (const Operation &turn : handlerOf(decided(operation, status))->turns(status)) {
+        const InterruptedClients clients = handlerOf(turn)->clients(status);
+        if (!clients.leader.isEmpty()) {
             seen.warn(leaderStopDelays(project, facts));
-            addPoolerEffects(seen, leader, project, facts);
+            addPoolerEffects(seen, clients.leader, project, facts);
         }
-        replicas << interruptedReplica(turn, status);
+        replicas << clients.replica;
     }
+    replicas.removeDuplicates();
     replicas.removeAll(QString());
     if (!replicas.isEmpty())
         addDrainEffects(seen, replicas, project, facts);

@@ -1,5 +1,6 @@
 #pragma once
 
+#include "core/workflow/operation/operation_handler.h"
 #include "core/workflow/workflow.h"
 
 namespace howdah {
@@ -7,7 +8,7 @@ namespace howdah {
 struct OperationResult {
     OperationAnswer answer; ///< to the last request that was sent
     bool settled = false;   ///< the cluster shows the result
-    QString open;           ///< see leftOpen()
+    QString open;           ///< see OperationHandler::leftOpen()
     QString leader;
 };
 

@@ -40,20 +40,30 @@ Wait synchronousStandbyWait(const Project &project, const QString &candidate)
 
 } // namespace
 
-void prepareSynchronousCandidate(Plan &plan, const Operation &operation, const Project &project,
+bool waitsForAllReplicas(const Switchover &switchover, const Project &project, const ClusterStatus &status)
+{
+    const MemberStatus *candidate = memberOf(status, switchover.candidate);
+    if (candidate == nullptr || synchronousModeInEffect(status) == SynchronousMode::Off || status.members.size() < 3
+        || project.isForeign())
+        return false;
+    // With quorum commit, every replica that streams becomes a synchronous standby by itself.
+    return switchover.at.isValid()
+           || (status.patroni.quorumCommit != QuorumCommit::On && !isSynchronous(candidate->role));
+}
+
+void prepareSynchronousCandidate(Plan &plan, const Switchover &switchover, const Project &project,
                                  const ClusterStatus &status)
 {
-    const auto *switchover = std::get_if<Switchover>(&operation);
-    const MemberStatus *candidate = switchover != nullptr ? memberOf(status, switchover->candidate) : nullptr;
+    const MemberStatus *candidate = memberOf(status, switchover.candidate);
     if (candidate == nullptr || synchronousModeInEffect(status) == SynchronousMode::Off)
         return;
-    const bool isScheduled = switchover->at.isValid();
+    const bool isScheduled = switchover.at.isValid();
     Change change;
     change.summary = WorkflowText::tr("Make %1 a synchronous standby").arg(candidate->name);
-    if (waitsForAllReplicas(*switchover, project, status)) {
+    if (waitsForAllReplicas(switchover, project, status)) {
         TemporaryChange raised{standbysUnit(project, isScheduled), std::chrono::minutes(10)};
         if (isScheduled)
-            raised = {raised.unit, 2 * scheduledLead, switchover->at.addSecs(-scheduledLead.count())};
+            raised = {raised.unit, 2 * scheduledLead, switchover.at.addSecs(-scheduledLead.count())};
         change.commands.push_back(
             raiseSynchronousCount(raised, project.cluster, static_cast<int>(status.members.size()) - 1));
     }
@@ -63,20 +73,16 @@ void prepareSynchronousCandidate(Plan &plan, const Operation &operation, const P
         appendStep(plan, status.leader, QStringLiteral("standbys"), change.summary).changes.push_back(change);
 }
 
-void restoreSynchronousCount(Plan &plan, const Operation &operation, const Project &project,
+void restoreSynchronousCount(Plan &plan, const Switchover &switchover, const Project &project,
                              const ClusterStatus &status)
 {
-    const auto *switchover = std::get_if<Switchover>(&operation);
-    const bool isCancellation = std::holds_alternative<CancelSwitchover>(operation) && status.scheduled;
-    const bool wasRaised =
-        isCancellation
-            ? waitsForAllReplicas({status.scheduled->to, status.scheduled->at}, project, status)
-            : switchover != nullptr && !switchover->at.isValid() && waitsForAllReplicas(*switchover, project, status);
-    if (!wasRaised || project.findHost(status.leader) == nullptr || status.unreachable.contains(status.leader))
+    if (!waitsForAllReplicas(switchover, project, status) || project.findHost(status.leader) == nullptr
+        || status.unreachable.contains(status.leader))
         return;
     const QString title = WorkflowText::tr("Restore synchronous_node_count");
     Step &step = appendStep(plan, status.leader, QStringLiteral("standbys-undo"), title);
-    step.changes.push_back({title, {}, {stopTemporaryChanges({standbysUnit(project, isCancellation)})}, {}, {}});
+    step.changes.push_back(
+        {title, {}, {stopTemporaryChanges({standbysUnit(project, switchover.at.isValid())})}, {}, {}});
     step.optional = true;
 }
 

@@ -5,13 +5,17 @@
 
 namespace howdah {
 
-// In synchronous mode, Patroni switches over only to a synchronous standby. These append the steps that make the candidate one, on the
-// leader. They append nothing for other operations.
+// In synchronous mode, Patroni switches over only to a synchronous standby. These make the candidate one, on the leader.
 
-void prepareSynchronousCandidate(Plan &plan, const Operation &operation, const Project &project,
+/// Whether synchronous_node_count is raised for this switchover. That makes any replica a possible candidate, and ensures that it has every
+/// acknowledged commit at a scheduled time, when Howdah checks nothing.
+[[nodiscard]] bool waitsForAllReplicas(const Switchover &switchover, const Project &project,
+                                       const ClusterStatus &status);
+
+void prepareSynchronousCandidate(Plan &plan, const Switchover &switchover, const Project &project,
                                  const ClusterStatus &status);
-/// After the request, which can also be the cancellation of a scheduled switchover.
-void restoreSynchronousCount(Plan &plan, const Operation &operation, const Project &project,
+/// After a switchover, or after the cancellation of a scheduled one.
+void restoreSynchronousCount(Plan &plan, const Switchover &switchover, const Project &project,
                              const ClusterStatus &status);
 
 } // namespace howdah

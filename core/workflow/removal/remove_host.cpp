@@ -243,6 +243,8 @@ void appendPlan(Plan &plan, Plan next)
         plan.steps.push_back(std::move(step));
     }
     plan.blocked.insert(plan.blocked.end(), next.blocked.begin(), next.blocked.end());
+    plan.ownLosses.insert(plan.ownLosses.end(), next.ownLosses.begin(), next.ownLosses.end());
+    plan.ownNotes.insert(plan.ownNotes.end(), next.ownNotes.begin(), next.ownNotes.end());
 }
 
 } // namespace

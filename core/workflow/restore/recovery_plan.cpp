@@ -92,7 +92,7 @@ public:
         if (first != plan.steps.end())
             first->interrupts = Interruption();
         if (!plan.steps.empty())
-            plan.steps.front().changes.front().losses = picture_.forecast.peril.losses;
+            plan.ownLosses = picture_.forecast.peril.losses;
         return plan;
     }
 

@@ -63,7 +63,8 @@ Plan SitePromoteWorkflow::plan(const Snapshot &snapshot) const
                          advise(WorkflowText::tr("Use %1, which loses nothing. If that is impossible, power off the "
                                                  "primary site, or block its traffic, and try again."),
                                 {taskCommand(TaskId::SiteSwitch)}))}};
-    addPromotion(plan, site, true).changes.front().losses = {lossOfPromotion(site)};
+    addPromotion(plan, site, true);
+    plan.ownLosses = {lossOfPromotion(site)};
     addPoolerRestarts(plan, site);
     return plan;
 }
@@ -126,9 +127,8 @@ Plan SiteReleaseWorkflow::plan(const Snapshot &snapshot) const
     for (const QString &member : site.reachableMembers())
         addSiteStep(plan, member, "release", WorkflowText::tr("Allow the promotion of %1").arg(member),
                     {siteControl(project, {QStringLiteral("release")})});
-    plan.steps.front().changes.front().losses = {
-        {WorkflowText::tr("every transaction that %1 commits from now on, if %2 has been promoted")
-             .arg(project.cluster, project.peerSite.cluster)}};
+    plan.ownLosses = {{WorkflowText::tr("every transaction that %1 commits from now on, if %2 has been promoted")
+                           .arg(project.cluster, project.peerSite.cluster)}};
     plan.steps.back().changes.back().until =
         Wait{WorkflowText::tr("the cluster has a leader"), std::chrono::seconds(project.patroni.ttl + 90),
              [project](const WaitInput &input) {

@@ -4,7 +4,7 @@
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/cluster/status/migration_status.h"
 #include "core/plan/site/site_recipe.h"
-#include "core/workflow/operation/operation_change.h"
+#include "core/workflow/operation/switchover_commands.h"
 #include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/site/site_workflows.h"
 #include "core/workflow/workflow_text.h"

@@ -54,11 +54,10 @@ Plan SiteWithdrawWorkflow::plan(const Snapshot &snapshot) const
 
     Plan plan;
     addSiteStep(plan, members.last(), "check", WorkflowText::tr("Check that the promotion can be withdrawn"),
-                {siteControl(project, {QStringLiteral("check-withdrawal")})})
-        .changes.front()
-        .losses = {{WorkflowText::tr("every transaction that %1 has committed since its promotion; only its stopped "
-                                     "members keep them")
-                        .arg(project.cluster)}};
+                {siteControl(project, {QStringLiteral("check-withdrawal")})});
+    plan.ownLosses = {{WorkflowText::tr("every transaction that %1 has committed since its promotion; only its stopped "
+                                        "members keep them")
+                           .arg(project.cluster)}};
     for (const QString &member : std::as_const(members))
         addSiteStep(plan, member, "stop", WorkflowText::tr("Stop %1, and keep its data").arg(member),
                     {Command::program({QStringLiteral("systemctl"), QStringLiteral("disable"), project.patroniUnit()}),

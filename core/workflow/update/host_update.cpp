@@ -17,7 +17,7 @@
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
 #include "core/tools/host_script.h"
-#include "core/workflow/operation/operation_change.h"
+#include "core/workflow/operation/switchover_commands.h"
 #include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/service_restarts.h"
@@ -198,10 +198,12 @@ PoolerPause HostUpdate::addPausedSwitchover(StepBuilder &step) const
         if (member != &host_)
             pause.successors << member->name;
     }
-    Change switchover = switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
+    const OperationRequest request =
+        switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
+    Change switchover = request.duringPause();
     switchover.summary = PlanText::tr("Switch over; clients of the pooler wait for a few seconds");
     pause.preparation.push_back(awaitSwitchoverCandidate(context_.project));
-    std::ranges::move(takePreparation(switchover), std::back_inserter(pause.preparation));
+    std::ranges::copy(request.beforePause(), std::back_inserter(pause.preparation));
     step.addChange(switchover);
     addSwitchoverNotes(step);
     return pause;
@@ -214,7 +216,8 @@ void HostUpdate::addLeaving(StepBuilder &step) const
     if (!leavesService())
         return;
     const bool isPlanned = &host_ == context_.leader && !pausesForSwitchover();
-    Change switchover = switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
+    Change switchover =
+        switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_)).withoutPause();
     switchover.summary = isPlanned ? PlanText::tr("Switch over; writes are interrupted for a few seconds")
                                    : PlanText::tr("Switch over if this member has become the leader");
     step.addChange(switchover);

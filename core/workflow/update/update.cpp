@@ -6,7 +6,7 @@
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
-#include "core/workflow/operation/operation_change.h"
+#include "core/workflow/operation/switchover_commands.h"
 #include "core/workflow/update/host_update.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/update_commands.h"

@@ -128,7 +128,7 @@ Plan UpgradeWorkflow::plan(const Snapshot &snapshot) const
         return {{}, {*migration}};
     if (course->kind == Course::Kind::Rollback) {
         Plan plan = planRollback(snapshot, course->rollback);
-        plan.steps.front().changes.front().losses = rollbackLosses(snapshot, course->rollback);
+        plan.ownLosses = rollbackLosses(snapshot, course->rollback);
         return plan;
     }
     if (!order_.checked || order_.checked->from != state.from || order_.checked->to != state.to)
@@ -139,7 +139,7 @@ Plan UpgradeWorkflow::plan(const Snapshot &snapshot) const
                              .arg(state.to),
                          WorkflowText::tr("Run the check first."))}};
     Plan plan = planUpgrade(snapshot, state, holdsClients(snapshot, *order_.checked));
-    plan.steps.front().changes.front().losses = upgradeLosses(snapshot, state, *order_.checked);
+    plan.ownLosses = upgradeLosses(snapshot, state, *order_.checked);
     // The backups and the archive may have changed since the check.
     plan.blocked = order_.checked->blockers();
     if (plan.blocked.empty())

@@ -95,10 +95,13 @@ TEST(Destruction, ThatResourceSaysWhatItDestroysAndAsksForPermission)
 }
 
 // forecast() says what is lost and what is to be typed; OperationWorkflow puts both into its plan.
-TEST(Destruction, PatroniIsAskedToDestroyInOnePlace)
+TEST(Destruction, PatroniIsAskedToDestroyOnlyByHandlers)
 {
     expectOnlyIn(QStringLiteral(R"re("/(failover|reinitialize|switchover)")re"),
-                 {QStringLiteral("core/cluster/operation/operation_call.cpp")});
+                 {QStringLiteral("core/workflow/operation/handlers/failover.cpp"),
+                  QStringLiteral("core/workflow/operation/handlers/reinitialize.cpp"),
+                  QStringLiteral("core/workflow/operation/handlers/switchover.cpp"),
+                  QStringLiteral("core/workflow/operation/handlers/cancel_switchover.cpp")});
 }
 
 TEST(Destruction, AnOperationBecomesARequestInOnePlace)
@@ -106,8 +109,9 @@ TEST(Destruction, AnOperationBecomesARequestInOnePlace)
     // Others look at a call, to show it or to name its member.
     expectOnlyIn(QStringLiteral(R"(restCommand\(.*\bcall\.request\b)"),
                  {QStringLiteral("core/workflow/operation/operation_change.cpp")});
-    expectOnlyIn(QStringLiteral(R"(= operationChange\()"),
-                 {QStringLiteral("core/workflow/operation/operation_workflow.cpp"),
+    expectOnlyIn(QStringLiteral(R"(= operationRequest\()"),
+                 {QStringLiteral("core/workflow/operation/operation_change.cpp"),
+                  QStringLiteral("core/workflow/operation/switchover_commands.cpp"),
                   QStringLiteral("core/workflow/drill/drill_plan.cpp")});
 }
 

@@ -101,6 +101,10 @@ QString goldenTextOf(const Plan &plan, const Plan &base)
     QString text;
     for (const Error &error : plan.blocked)
         text += "blocked: " + describe(error) + '\n';
+    for (const Loss &loss : plan.ownLosses)
+        text += "destroys: " + loss.what + '\n';
+    for (const Note &note : plan.ownNotes)
+        text += "note: " + note.what + '\n';
     std::vector<StepText> known;
     for (const Step &step : base.steps)
         known.push_back({step.id, " in the base", comparableText(step)});

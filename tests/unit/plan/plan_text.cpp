@@ -115,16 +115,6 @@ QString summariesOf(const Plan &plan, const QString &id)
     return all.join("; ");
 }
 
-std::vector<Note> notesOf(const Plan &plan)
-{
-    std::vector<Note> notes;
-    for (const Step &step : plan.steps) {
-        const std::vector<Note> own = step.notes();
-        notes.insert(notes.end(), own.begin(), own.end());
-    }
-    return notes;
-}
-
 void expectGolden(const QString &name, const QString &actual)
 {
     QFile file(test::sourcePath(QStringLiteral("/tests/golden/")) + name);

@@ -12,9 +12,6 @@ enum class NewFiles { Whole, LineCount };
 /// What a step of the plan changes, in one line; a step that is not there fails the test.
 [[nodiscard]] QString summariesOf(const Plan &plan, const QString &id);
 
-/// What the steps of the plan have to say, in their order.
-[[nodiscard]] std::vector<Note> notesOf(const Plan &plan);
-
 /// Compares with tests/golden/<name>; HOWDAH_UPDATE_GOLDENS=1 writes it anew.
 void expectGolden(const QString &name, const QString &actual);
 

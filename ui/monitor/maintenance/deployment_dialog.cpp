@@ -58,9 +58,9 @@ void DeploymentDialog::describe(OperationPreview &preview)
         preview.steps << step.host + QStringLiteral(": ") + step.title;
         restarts << step.restarts();
         disconnects = disconnects || (!step.restarts().isEmpty() && !step.id.endsWith(u"/haproxy"));
-        for (const Note &note : step.notes())
-            warnings << note.what;
     }
+    for (const Note &note : shown->plan.notes())
+        warnings << note.what;
     warnings.removeDuplicates();
     restarts.removeDuplicates();
     preview.facts.push_back({tr("Restarts"), restarts.join(QStringLiteral(", "))});

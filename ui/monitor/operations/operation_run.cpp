@@ -125,7 +125,8 @@ void OperationRun::confirmFromMonitor()
 {
     const std::optional<RunEnd> &last = end();
     if (!last || !last->error || last->error->kind != ErrorKind::NotConverged || !operation_
-        || !leavesTrace(*operation_) || !isSettled(*operation_, before_, workspace_.monitor.status()))
+        || !handlerOf(*operation_)->traits().isObservable
+        || !handlerOf(*operation_)->isSettled(before_, workspace_.monitor.status()))
         return;
     RunEnd confirmed;
     confirmed.summary = tr("%1: done after %2").arg(title(), elapsedText());

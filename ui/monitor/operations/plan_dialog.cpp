@@ -20,9 +20,6 @@ std::vector<PlanGroup> groupsInRunOrder(const Project &project, const Plan &plan
 {
     std::vector<PlanGroup> groups;
     for (Step step : plan.steps) {
-        // The first step carries the losses of the whole plan, whatever it does. The dialog that asks for consent lists them.
-        for (Change &change : step.changes)
-            change.losses.clear();
         step.title = step.uninterruptible ? PlanDialog::tr("cannot be canceled") : QString(); // shown beside a change
         for (const PlanGroup &group : planGroups(project, {{step}, {}})) {
             if (groups.empty() || groups.back().host != group.host)

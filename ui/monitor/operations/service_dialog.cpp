@@ -1,5 +1,7 @@
 #include "ui/monitor/operations/service_dialog.h"
 
+#include "core/workflow/operation/operation_handler.h"
+
 #include <QComboBox>
 #include <QFormLayout>
 #include <QHBoxLayout>

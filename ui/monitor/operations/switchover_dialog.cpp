@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/switchover_dialog.h"
 
+#include "core/workflow/operation/operation_handler.h"
 #include "ui/monitor/operations/candidate_table.h"
 #include "ui/monitor/operations/when_field.h"
 

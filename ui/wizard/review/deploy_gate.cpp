@@ -81,20 +81,25 @@ void addPlan(DeployGate &gate, const ComparedPlan &compared)
              blocked.code == ErrorCode::staleFiles ? Advice(blocked.evidence) : labeledHint(blocked.hint),
              {},
              false});
+    const auto addLoss = [&](const Loss &loss, const QString &hint) {
+        gate.items.push_back({loss.isFormerDefault ? State::Warning : State::Problem,
+                              (loss.hasCommits        ? Words::tr("Deployment erases %1")
+                               : loss.isFormerDefault ? Words::tr("Deployment replaces %1")
+                                                      : Words::tr("Deployment removes %1"))
+                                  .arg(loss.what),
+                              hint,
+                              {},
+                              false});
+    };
+    for (const Loss &loss : compared.plan.ownLosses)
+        addLoss(loss, loss.facts.join(u' '));
     for (const howdah::Step &step : compared.plan.steps) {
         for (const Loss &loss : step.losses())
-            gate.items.push_back({loss.isFormerDefault ? State::Warning : State::Problem,
-                                  (loss.hasCommits        ? Words::tr("Deployment erases %1")
-                                   : loss.isFormerDefault ? Words::tr("Deployment replaces %1")
-                                                          : Words::tr("Deployment removes %1"))
-                                      .arg(loss.what),
-                                  restoresFromBackup(step) ? Words::tr(
-                                      "Repair the backup repository and deploy again, or accept the data loss.")
-                                  : step.id.endsWith(u"/disks")
-                                      ? Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone.")
-                                      : loss.facts.join(u' '),
-                                  {},
-                                  false});
+            addLoss(loss, restoresFromBackup(step)
+                              ? Words::tr("Repair the backup repository and deploy again, or accept the data loss.")
+                          : step.id.endsWith(u"/disks") && loss.hasCommits
+                              ? Words::tr("You allowed erasing on the Disks page. Erasing cannot be undone.")
+                              : loss.facts.join(u' '));
     }
     // Without buttons: these tasks follow the deployment, and a restart before it would stop writes for nothing.
     for (const PlanWarning &warning : planNotes(compared.plan))

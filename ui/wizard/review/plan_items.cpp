@@ -208,18 +208,22 @@ QString planText(const Project &project, const Plan &plan, const QDateTime &comp
         for (const QString &row : rows)
             lines << before + row;
     };
+    const auto addWarnings = [&](const std::vector<Loss> &losses, const std::vector<Note> &notes) {
+        for (const Loss &loss : losses) {
+            lines << QStringLiteral("    ! ") + Words::tr("loss: %1").arg(loss.what);
+            for (const QString &fact : loss.facts)
+                lines << QStringLiteral("      ") + fact;
+        }
+        for (const Note &note : notes)
+            lines << QStringLiteral("    ! ") + note.what << QStringLiteral("      ") + note.hint;
+    };
+    addWarnings(plan.ownLosses, plan.ownNotes);
     QStringList scripts;
     for (const howdah::Step &step : plan.steps) {
         lines << QString() << QStringLiteral("%1: %2").arg(step.host, step.title);
         for (const howdah::Change &change : changesOf(step)) {
             lines << QStringLiteral("  * ") + change.summary;
-            for (const Loss &loss : change.losses) {
-                lines << QStringLiteral("    ! ") + Words::tr("loss: %1").arg(loss.what);
-                for (const QString &fact : loss.facts)
-                    lines << QStringLiteral("      ") + fact;
-            }
-            for (const Note &note : change.notes)
-                lines << QStringLiteral("    ! ") + note.what << QStringLiteral("      ") + note.hint;
+            addWarnings(change.losses, change.notes);
             for (const QString &restart : change.restarts)
                 lines << QStringLiteral("    ") + Words::tr("restarts: %1").arg(restart);
             for (const FileDiff &diff : change.diffs) {

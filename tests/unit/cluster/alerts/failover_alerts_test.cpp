@@ -1,4 +1,4 @@
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>

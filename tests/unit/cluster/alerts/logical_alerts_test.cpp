@@ -1,5 +1,6 @@
 #include "core/cluster/operation/logical_effects.h"
 #include "core/project/availability/withheld_slots.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>

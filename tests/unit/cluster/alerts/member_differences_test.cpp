@@ -1,7 +1,7 @@
 // The comparison of each member with the leader, as alerts and the preview of a switchover show it.
 
-#include "core/cluster/operation/operation.h"
 #include "core/facts/member/requirements.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gmock/gmock.h>

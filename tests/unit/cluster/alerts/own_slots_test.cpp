@@ -1,6 +1,6 @@
 // Logical replication slots that Patroni does not take along.
 
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>

@@ -1,7 +1,7 @@
 // A frozen Patroni: another member leads, and PostgreSQL beside it goes on taking writes.
 
-#include "core/cluster/operation/operation.h"
 #include "core/tools/host_script.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>
@@ -53,8 +53,8 @@ TEST_F(SecondWriter, IsStoppedWithItsServerAlsoWithoutAPatroni)
     ASSERT_TRUE(alert());
     const ServiceOrder stop{"pg2", ServiceId::Patroni, false};
     EXPECT_FALSE(forecast(stop, cluster_.project, cluster_.status()).refused);
-    EXPECT_TRUE(callFor(stop, cluster_.status()).command.value().argv().contains(hostScript("stop_server.sh")));
-    EXPECT_FALSE(isSettled(stop, cluster_.status(), cluster_.status()));
+    EXPECT_TRUE(handlerOf(stop)->call(cluster_.status()).command.value().argv().contains(hostScript("stop_server.sh")));
+    EXPECT_FALSE(handlerOf(stop)->isSettled(cluster_.status(), cluster_.status()));
 }
 
 TEST_F(SecondWriter, IsNotAMemberThatWasQueriedBeforeOrAfterItsDemotion)

@@ -2,7 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/base/text_only.h"
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/support/local_script.h"
 #include "tests/unit/cluster/live_cluster.h"
 
@@ -228,7 +228,7 @@ TEST_F(StoppedMember, StartNamesTheDiskThatCannotBeMounted)
     writeProgram(host.path(), "systemctl",
                  "case $* in\n*Requires*) echo 'system.slice -.mount data1.mount';;\n*Where*) echo /data1;;\n"
                  "*What*) echo /dev/vdb;;\n*' -.mount') ;;\n*) echo 'A dependency job failed' >&2; exit 1;;\nesac\n");
-    const OperationCall call = callFor(ServiceOrder{"pg2", ServiceId::Patroni, true}, cluster_.status());
+    const OperationCall call = handlerOf(ServiceOrder{"pg2", ServiceId::Patroni, true})->call(cluster_.status());
     ASSERT_TRUE(call.command);
     const ScriptRun run = runHere(*call.command, {}, host.path());
     EXPECT_EQ(run.status, 1);

@@ -1,5 +1,5 @@
-#include "core/cluster/operation/operation.h"
 #include "core/project/availability/effective_patroni.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>

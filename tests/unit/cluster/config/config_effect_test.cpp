@@ -1,6 +1,6 @@
 #include "core/cluster/config/config_effect.h"
 
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 
 #include <gtest/gtest.h>
 

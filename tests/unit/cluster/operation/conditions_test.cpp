@@ -3,6 +3,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_table.h"
 #include "core/cluster/operation/promotion_preview.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gtest/gtest.h>

@@ -1,6 +1,6 @@
 // The member list and the leader lock are believed, whatever the project says and whichever host answers.
 
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/unit/cluster/live_cluster.h"
 
 #include <gmock/gmock.h>
@@ -41,8 +41,8 @@ TEST_F(LeaderLock, ALeaderThatIsNotInTheProjectIsNoOutage)
     EXPECT_FALSE(status().isHealthy()) << "nothing can be checked on it";
     EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("pg1 holds the leader lock"));
     EXPECT_THAT(refusalOf(Switchover{"pg2"}), HasSubstr("pg1 holds the leader lock"));
-    EXPECT_EQ(callFor(Pause{}, status()).member, "pg2");
-    EXPECT_EQ(turnsOf(RollingRestart{RollingRestart::Of::All}, status()).size(), 2U);
+    EXPECT_EQ(handlerOf(Pause{})->call(status()).member, "pg2");
+    EXPECT_EQ(handlerOf(RollingRestart{RollingRestart::Of::All})->turns(status()).size(), 2U);
 }
 
 TEST_F(LeaderLock, ALeaderThatTheLoadBalancerLacksIsAProblem)
@@ -73,7 +73,7 @@ TEST_F(LeaderLock, AFailoverToAMemberThatIsNotInTheProjectGoesThroughAnother)
     lose("pg1");
     setList([](QJsonObject &member) { member = member["name"] == "pg1" ? QJsonObject() : member; });
     EXPECT_EQ(refusalOf(Failover{"pg2"}), "");
-    EXPECT_EQ(callFor(Failover{"pg2"}, status()).member, "pg3");
+    EXPECT_EQ(handlerOf(Failover{"pg2"})->call(status()).member, "pg3");
 }
 
 TEST_F(LeaderLock, ALeaderThatDoesNotAnswerIsNotCalledHealthy)
@@ -84,7 +84,7 @@ TEST_F(LeaderLock, ALeaderThatDoesNotAnswerIsNotCalledHealthy)
     pause();
     EXPECT_THAT(refusalOf(Switchover{"pg2"}), HasSubstr("is not responding"));
     EXPECT_THAT(refusalOf(Failover{"pg2"}), HasSubstr("automatic failover is paused"));
-    EXPECT_EQ(callFor(Resume{}, status()).member, "pg2");
+    EXPECT_EQ(handlerOf(Resume{})->call(status()).member, "pg2");
 }
 
 TEST_F(LeaderLock, NorIsOneWhoseHostAnswersWithoutPatroni)
@@ -102,7 +102,7 @@ TEST_F(LeaderLock, APausedClusterWhoseMembersAreAllStoppedCanBeResumed)
     setList([](QJsonObject &member) { member.insert("role", "replica"); });
     for (const char *name : {"pg1", "pg2", "pg3"})
         facts[name].patroni = QJsonObject{{"state", "stopped"}, {"role", "replica"}};
-    EXPECT_EQ(callFor(Resume{}, status()).member, "pg1");
+    EXPECT_EQ(handlerOf(Resume{})->call(status()).member, "pg1");
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 
 #include <gtest/gtest.h>
 
@@ -148,7 +148,7 @@ TEST(Forecast, ACopyKeepsTheOldDataUnlessToldOtherwise)
     EXPECT_TRUE(seen.peril.isNone());
     EXPECT_TRUE(seen.effects.front().contains("/data1/data_demo.before-copy-<time>"))
         << seen.effects.front().toStdString();
-    const OperationCall call = callFor(Reinitialize{"pg2"}, status);
+    const OperationCall call = handlerOf(Reinitialize{"pg2"})->call(status);
     EXPECT_EQ(call.member, "pg2");
     ASSERT_TRUE(call.command);
     EXPECT_EQ(call.command->display(), "systemctl stop patroni_demo.service && mv /data1/data_demo "
@@ -197,9 +197,9 @@ TEST(Forecast, ACopyFromTheLeaderNeedsAPatroniThatCanBeTold)
     EXPECT_TRUE(old.refused->what.contains("4.0.7"));
     status.members[1].patroni = "4.1.0";
     EXPECT_FALSE(forecast(Reinitialize{"pg2", true, true}, demo(), status).refused);
-    EXPECT_EQ(callFor(Reinitialize{"pg2", true, true}, status).request.body,
+    EXPECT_EQ(handlerOf(Reinitialize{"pg2", true, true})->call(status).request.body,
               (QJsonObject{{"force", true}, {"from_leader", true}}));
-    EXPECT_EQ(callFor(Reinitialize{"pg2", true}, status).request.body, (QJsonObject{{"force", true}}));
+    EXPECT_EQ(handlerOf(Reinitialize{"pg2", true})->call(status).request.body, (QJsonObject{{"force", true}}));
 }
 
 TEST(Forecast, ACopyEstimatesSizeAndTime)
@@ -221,7 +221,7 @@ TEST(RollingRestart, GoesFromReplicaToReplicaAndToTheLeaderLast)
 {
     const auto order = [](const RollingRestart &operation, const ClusterStatus &status) {
         QStringList members;
-        for (const Operation &turn : turnsOf(operation, status))
+        for (const Operation &turn : handlerOf(operation)->turns(status))
             members << std::get<Restart>(turn).member;
         return members.join(' ').toStdString();
     };
@@ -286,9 +286,9 @@ TEST(Forecast, ALoweredSettingReachesTheLeaderFirst)
                     .effects.last()
                     .contains("replayed the WAL from the restart of pg1"));
     EXPECT_EQ(
-        leftOpen(Restart{"pg2", true}, status),
+        handlerOf(Restart{"pg2", true})->leftOpen(status),
         "pg2 still has a pending restart: max_connections (from 107 to 100), shared_buffers (from 16384 to 32768)");
-    EXPECT_EQ(leftOpen(Restart{"pg1", true}, status), "");
+    EXPECT_EQ(handlerOf(Restart{"pg1", true})->leftOpen(status), "");
 }
 
 TEST(Forecast, ARaisedSettingReachesTheLeaderLast)
@@ -303,40 +303,41 @@ TEST(Forecast, ARaisedSettingReachesTheLeaderLast)
 
 TEST(Call, IsAddressedToTheMemberThatItIsAbout)
 {
-    EXPECT_EQ(callFor(Switchover{"pg2"}, healthy()).member, "pg1");
-    EXPECT_EQ(callFor(Switchover{"pg2"}, healthy()).request.body->value("candidate"), "pg2");
-    EXPECT_EQ(callFor(Failover{"pg2"}, healthy()).member, "pg2");
-    EXPECT_EQ(callFor(Restart{"pg3"}, healthy()).member, "pg3");
-    EXPECT_EQ(callFor(Resume{}, healthy()).request.method, "PATCH");
-    EXPECT_TRUE(callFor(Resume{}, healthy()).request.body->value("pause").isNull());
+    EXPECT_EQ(handlerOf(Switchover{"pg2"})->call(healthy()).member, "pg1");
+    EXPECT_EQ(handlerOf(Switchover{"pg2"})->call(healthy()).request.body->value("candidate"), "pg2");
+    EXPECT_EQ(handlerOf(Failover{"pg2"})->call(healthy()).member, "pg2");
+    EXPECT_EQ(handlerOf(Restart{"pg3"})->call(healthy()).member, "pg3");
+    EXPECT_EQ(handlerOf(Resume{})->call(healthy()).request.method, "PATCH");
+    EXPECT_TRUE(handlerOf(Resume{})->call(healthy()).request.body->value("pause").isNull());
     ClusterStatus leaderless = healthy();
     leaderless.leader.clear();
     leaderless.members[0].state = "stopped";
-    EXPECT_EQ(callFor(Pause{}, leaderless).member, "pg2");
+    EXPECT_EQ(handlerOf(Pause{})->call(leaderless).member, "pg2");
 }
 
 TEST(Answer, OfASwitchoverMayBeUnsure)
 {
-    EXPECT_EQ(judge(Switchover{}, {200, "Successfully switched over"}).answered, Answered::Done);
-    EXPECT_EQ(judge(Switchover{}, {202, "scheduled"}).answered, Answered::Scheduled);
-    EXPECT_EQ(judge(Switchover{}, {503, "Switchover status unknown"}).answered, Answered::Unsure);
-    EXPECT_EQ(judge(Switchover{}, {412, "leader name does not match"}).answered, Answered::Refused);
-    EXPECT_EQ(judge(Reinitialize{}, {503, "reinitialize already in progress"}).answered, Answered::Refused);
-    EXPECT_EQ(judge(Reload{}, {202, "reload scheduled"}).answered, Answered::Done);
-    EXPECT_TRUE(judge(Pause{}, {200, "{\"ttl\": 30}"}).text.isEmpty());
+    EXPECT_EQ(handlerOf(Switchover{})->answerTo({200, "Successfully switched over"}).answered, Answered::Done);
+    EXPECT_EQ(handlerOf(Switchover{})->answerTo({202, "scheduled"}).answered, Answered::Scheduled);
+    EXPECT_EQ(handlerOf(Switchover{})->answerTo({503, "Switchover status unknown"}).answered, Answered::Unsure);
+    EXPECT_EQ(handlerOf(Switchover{})->answerTo({412, "leader name does not match"}).answered, Answered::Refused);
+    EXPECT_EQ(handlerOf(Reinitialize{})->answerTo({503, "reinitialize already in progress"}).answered,
+              Answered::Refused);
+    EXPECT_EQ(handlerOf(Reload{})->answerTo({202, "reload scheduled"}).answered, Answered::Done);
+    EXPECT_TRUE(handlerOf(Pause{})->answerTo({200, "{\"ttl\": 30}"}).text.isEmpty());
 }
 
 TEST(Settled, IsWhatTheClusterShows)
 {
     ClusterStatus now = healthy();
-    EXPECT_FALSE(isSettled(Switchover{}, healthy(), now));
+    EXPECT_FALSE(handlerOf(Switchover{})->isSettled(healthy(), now));
     now.leader = "pg2";
-    EXPECT_TRUE(isSettled(Switchover{}, healthy(), now));
-    EXPECT_FALSE(isSettled(Switchover{"pg3"}, healthy(), now)) << "another than the one that was named";
+    EXPECT_TRUE(handlerOf(Switchover{})->isSettled(healthy(), now));
+    EXPECT_FALSE(handlerOf(Switchover{"pg3"})->isSettled(healthy(), now)) << "another than the one that was named";
     now.members[0].state = "stopped";
-    EXPECT_FALSE(isSettled(Switchover{"pg2"}, healthy(), now)) << "the old leader is not back yet";
-    EXPECT_FALSE(isSettled(Restart{"pg3"}, healthy(), healthy())) << "the restart is still pending";
-    EXPECT_TRUE(isSettled(Restart{"pg2"}, healthy(), healthy()));
+    EXPECT_FALSE(handlerOf(Switchover{"pg2"})->isSettled(healthy(), now)) << "the old leader is not back yet";
+    EXPECT_FALSE(handlerOf(Restart{"pg3"})->isSettled(healthy(), healthy())) << "the restart is still pending";
+    EXPECT_TRUE(handlerOf(Restart{"pg2"})->isSettled(healthy(), healthy()));
 }
 
 TEST(Settled, ARestartIsSeenInTheTimeOfTheStart)
@@ -344,11 +345,11 @@ TEST(Settled, ARestartIsSeenInTheTimeOfTheStart)
     ClusterStatus before = waitingFor({"max_connections", "107", "100"});
     before.members[1].started = QDateTime(QDate(2026, 11, 23), QTime(8, 0), Qt::UTC);
     ClusterStatus now = before;
-    EXPECT_FALSE(isSettled(Restart{"pg2"}, before, now));
+    EXPECT_FALSE(handlerOf(Restart{"pg2"})->isSettled(before, now));
     now.members[1].started = now.members[1].started.addSecs(60);
-    EXPECT_TRUE(isSettled(Restart{"pg2"}, before, now)) << "though it waits for another one";
+    EXPECT_TRUE(handlerOf(Restart{"pg2"})->isSettled(before, now)) << "though it waits for another one";
     now.members[1].state = "starting";
-    EXPECT_FALSE(isSettled(Restart{"pg2"}, before, now));
+    EXPECT_FALSE(handlerOf(Restart{"pg2"})->isSettled(before, now));
 }
 
 } // namespace

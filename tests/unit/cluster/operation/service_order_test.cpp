@@ -1,4 +1,4 @@
-#include "core/cluster/operation/operation.h"
+#include "core/workflow/operation/operation_handler.h"
 
 #include "core/project/availability/pooler.h"
 #include "tests/unit/cluster/live_cluster.h"
@@ -27,11 +27,11 @@ protected:
 TEST_F(ServiceOrders, RunTheUnitOfTheHost)
 {
     const ClusterStatus status = cluster_.status();
-    const OperationCall call = callFor(ServiceOrder{"pg2", ServiceId::Patroni, false}, status);
+    const OperationCall call = handlerOf(ServiceOrder{"pg2", ServiceId::Patroni, false})->call(status);
     EXPECT_EQ(call.member, "pg2");
     ASSERT_TRUE(call.command);
     EXPECT_EQ(call.command->display(), QStringLiteral("systemctl stop patroni_%1.service").arg(status.cluster));
-    EXPECT_EQ(callFor(ServiceOrder{"pg2", ServiceId::Etcd, true}, status).command->display(),
+    EXPECT_EQ(handlerOf(ServiceOrder{"pg2", ServiceId::Etcd, true})->call(status).command->display(),
               "systemctl start etcd.service");
 }
 
@@ -84,11 +84,11 @@ TEST_F(ServiceOrders, TheEndIsSeenInTheCluster)
 {
     const ClusterStatus before = cluster_.status();
     const ServiceOrder stop{"pg2", ServiceId::Etcd, false};
-    EXPECT_FALSE(isSettled(stop, before, before));
+    EXPECT_FALSE(handlerOf(stop)->isSettled(before, before));
     cluster_.facts["pg2"].etcdHealth.reset();
     cluster_.facts["pg2"].etcd.reset();
-    EXPECT_TRUE(isSettled(stop, before, cluster_.status()));
-    EXPECT_FALSE(isSettled(ServiceOrder{"pg2", ServiceId::Etcd, true}, before, cluster_.status()));
+    EXPECT_TRUE(handlerOf(stop)->isSettled(before, cluster_.status()));
+    EXPECT_FALSE(handlerOf(ServiceOrder{"pg2", ServiceId::Etcd, true})->isSettled(before, cluster_.status()));
 }
 
 TEST_F(ServiceOrders, StoppingTheOnlyLoadBalancerIsDangerous)
@@ -108,18 +108,20 @@ TEST_F(ServiceOrders, AddressBothInstancesOfThePooler)
     const QStringList units = poolerUnits(cluster_.project);
     cluster_.facts["lb1"].units[units.first()].active = "active";
     const ClusterStatus half = cluster_.status();
-    EXPECT_EQ(callFor(stop, half).command->argv(), (QStringList{"systemctl", "stop"} + units));
+    EXPECT_EQ(handlerOf(stop)->call(half).command->argv(), (QStringList{"systemctl", "stop"} + units));
     EXPECT_EQ(seen(stop).danger, 2);
-    EXPECT_FALSE(isSettled(stop, half, half) || isSettled(start, half, half) || seen(start).refused);
+    EXPECT_FALSE(handlerOf(stop)->isSettled(half, half) || handlerOf(start)->isSettled(half, half)
+                 || seen(start).refused);
     cluster_.facts["lb1"].units[units.last()].active = "active";
-    EXPECT_TRUE(isSettled(start, half, cluster_.status()));
+    EXPECT_TRUE(handlerOf(start)->isSettled(half, cluster_.status()));
 }
 
 TEST_F(ServiceOrders, NeverStopAnotherClustersHaproxy)
 {
     const auto stopWith = [&](const QByteArray &config) {
         cluster_.facts["lb1"].files["/etc/haproxy/haproxy.cfg"].content = Secret(config);
-        return callFor(ServiceOrder{"lb1", ServiceId::Haproxy, false}, cluster_.status())
+        return handlerOf(ServiceOrder{"lb1", ServiceId::Haproxy, false})
+            ->call(cluster_.status())
             .command->display()
             .toStdString();
     };

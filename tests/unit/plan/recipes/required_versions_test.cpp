@@ -112,7 +112,7 @@ TEST(NewRelease, IsRefusedIfAnyDatabaseSortsWithTheCLibrary)
     Simulation hosts = joinedByNewRelease();
     hosts.facts["pg1"].member = MemberFacts{{{"collation", "C.UTF-8", {}, "database shop", "yes"}}, true};
     EXPECT_EQ(codesOf(hosts), "");
-    EXPECT_THAT(notesOf(hosts.plan()),
+    EXPECT_THAT(hosts.plan().notes(),
                 testing::Contains(testing::Field(
                     &Note::hint, testing::Truly([](const QString &hint) { return hint.contains("pg_amcheck"); }))));
     hosts.facts["pg1"].member = MemberFacts{{{"collation", "sv_SE.utf8", {}, "database shop", "glibc 2.36"}}, true};

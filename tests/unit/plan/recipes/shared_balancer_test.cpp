@@ -170,7 +170,7 @@ TEST_F(SharedBalancer, an_upgrade_of_the_system_states_its_effect_on_the_other_c
     shop.project.os.allowReboot = true;
     balancer().upgradable = 3;
     QStringList notes;
-    for (const Note &note : notesOf(shop.plan()))
+    for (const Note &note : shop.plan().notes())
         notes << note.what;
     EXPECT_THAT(notes.join('\n').toStdString(), HasSubstr("sessions of cluster prod if the haproxy package on lb1"));
     EXPECT_THAT(notes.join('\n').toStdString(), HasSubstr("sessions of cluster prod if lb1 reboots"));

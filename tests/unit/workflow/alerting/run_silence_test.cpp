@@ -1,6 +1,7 @@
 #include "core/workflow/alerting/run_silence.h"
 
 #include "core/monitoring/alert_catalog.h"
+#include "core/workflow/operation/operation_handler.h"
 #include "tests/support/fake_transport.h"
 
 #include <gmock/gmock.h>
@@ -130,13 +131,13 @@ TEST_F(Silences, FollowASchedule)
 {
     serve();
     const QDateTime at(QDate(2030, 5, 2), QTime(2, 0), Qt::UTC);
-    const PlannedSilence scheduled = silenceOf(Switchover{{}, at}, project_, "pg1").value();
+    const PlannedSilence scheduled = handlerOf(Switchover{{}, at})->silence("pg1").value();
     EXPECT_EQ(run(scheduled, false), QStringList());
     EXPECT_TRUE(posted_.empty() && deleted_.isEmpty());
     EXPECT_EQ(run(scheduled, true), QStringList());
     ASSERT_EQ(posted_.size(), 1);
     EXPECT_EQ(posted_.front().value("startsAt").toString(), "2030-05-02T02:00:00Z");
-    EXPECT_EQ(run(silenceOf(CancelSwitchover{}, project_, "pg1").value(), true), QStringList());
+    EXPECT_EQ(run(handlerOf(CancelSwitchover{})->silence("pg1").value(), true), QStringList());
     EXPECT_EQ(deleted_, QStringList{"3"});
 }
 
@@ -181,11 +182,9 @@ TEST_F(Silences, AreOnlyForPlannedInterruptions)
 {
     for (const Operation &operation : std::vector<Operation>{Failover{"pg2"}, Reload{"pg2"}, Pause{}, Resume{},
                                                              ServiceOrder{"pg2", ServiceId::Patroni, true}})
-        EXPECT_FALSE(silenceOf(operation, project_, "pg1")) << operationName(operation).toStdString();
-    EXPECT_EQ(silenceOf(Restart{"pg1"}, project_, "pg1").value().replica, "");
-    EXPECT_EQ(silenceOf(Reinitialize{"pg2"}, project_, "pg1").value().replica, "pg2");
-    project_.monitoring.prometheus = false;
-    EXPECT_FALSE(silenceOf(Switchover{}, project_, "pg1"));
+        EXPECT_FALSE(handlerOf(operation)->silence("pg1")) << handlerOf(operation)->traits().description.toStdString();
+    EXPECT_EQ(handlerOf(Restart{"pg1"})->silence("pg1").value().replica, "");
+    EXPECT_EQ(handlerOf(Reinitialize{"pg2"})->silence("pg1").value().replica, "pg2");
 }
 
 } // namespace

@@ -1,4 +1,4 @@
-#include "core/workflow/operation/operation_change.h"
+#include "core/workflow/operation/switchover_commands.h"
 
 #include "tests/unit/workflow/fake_cluster.h"
 
@@ -29,7 +29,7 @@ protected:
             {.contains = R"(POST /switchover {"leader":"pg1"})", .answer = thenShow(std::move(states), answer)});
     }
 
-    Change change_ = switchoverIfLeader(project, "pg1", Secret(QByteArray(storedSecret)));
+    Change change_ = switchoverIfLeader(project, "pg1", Secret(QByteArray(storedSecret))).withoutPause();
 };
 
 TEST_F(SwitchoverIfLeader, IsSkippedOnAReplica)

@@ -47,7 +47,8 @@ QString forecastText(const OperationForecast &forecast)
 
 QString silenceText(const std::optional<PlannedSilence> &silence)
 {
-    return silence ? QString("silence: %1/%2/%3\n").arg(silence->replica, silence->schedule, silence->at.toString(Qt::ISODate))
+    return silence ? QString("silence: %1/%2/%3\n")
+                         .arg(silence->replica, silence->schedule, silence->at.toString(Qt::ISODate))
                    : QString();
 }
 
@@ -89,7 +90,8 @@ protected:
             ASSERT_TRUE(workflow.decide(snapshot, session(), {}));
             const Prepared prepared = planWorkflow(workflow, snapshot);
             const WorkflowInfo info = workflow.info(project);
-            text += QString("==== %1: %2; %3; %4%5\n").arg(line, info.name, info.activity, info.task, info.isUrgent ? "; urgent" : "");
+            text += QString("==== %1: %2; %3; %4%5\n")
+                        .arg(line, info.name, info.activity, info.task, info.isUrgent ? "; urgent" : "");
             if (prepared.plan.blocked.empty())
                 text += forecastText(prepared.forecast) + silenceText(workflow.silence(prepared, prepared.plan));
             for (const Loss &loss : prepared.plan.losses())

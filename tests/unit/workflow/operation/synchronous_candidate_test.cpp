@@ -1,4 +1,4 @@
-#include "core/workflow/operation/synchronous_candidate.h"
+#include "core/workflow/operation/operation_handler.h"
 
 #include <gtest/gtest.h>
 
@@ -24,8 +24,8 @@ protected:
     [[nodiscard]] QStringList stepsOf(const Operation &operation) const
     {
         Plan plan;
-        prepareSynchronousCandidate(plan, operation, project_, status_);
-        restoreSynchronousCount(plan, operation, project_, status_);
+        handlerOf(operation)->addStepsBefore(plan, {project_, status_, {}});
+        handlerOf(operation)->addStepsAfter(plan, {project_, status_, {}});
         QStringList steps;
         for (const Step &step : plan.steps) {
             QStringList words{step.id};

@@ -126,7 +126,7 @@ TEST_F(Update, a_new_haproxy_reloads_only_the_instance_of_this_cluster)
         goldenTextOf(plan()).split('\n').filter(QRegularExpression("^ *[$=] ")).join('\n').toStdString();
     EXPECT_THAT(commands, HasSubstr("reload-or-restart haproxy_prod.service"));
     EXPECT_THAT(commands, testing::Not(HasSubstr("haproxy.service")));
-    EXPECT_EQ(notesOf(plan()).at(0).hint, "run howdahctl update for cluster other afterwards");
+    EXPECT_EQ(plan().notes().at(0).hint, "run howdahctl update for cluster other afterwards");
 }
 
 } // namespace
@@ -317,7 +317,7 @@ TEST_F(Update, names_the_logical_slots_that_its_switchover_leaves_behind)
     const auto notes = [&](const QStringList &names) {
         simulation_.facts["pg1"].live->logicalSlots = names;
         QStringList found;
-        for (const Note &note : notesOf(plan()))
+        for (const Note &note : plan().notes())
             found << note.what;
         return found.filter("logical replication slots");
     };

@@ -15,10 +15,10 @@ TEST(AwaitedRestart, IsNamedBeforehand)
 {
     Simulation simulation = converged(plainProject());
     simulation.project.postgres.parameters["work_mem"] = "48MB";
-    EXPECT_THAT(notesOf(simulation.plan()), IsEmpty());
+    EXPECT_THAT(simulation.plan().notes(), IsEmpty());
 
     simulation.project.postgres.parameters["max_connections"] = "321";
-    const std::vector<Note> notes = notesOf(simulation.plan());
+    const std::vector<Note> notes = simulation.plan().notes();
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_EQ(notes.front().what.toStdString(), "changes settings that require a restart: max_connections");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("howdahctl restart"));
@@ -32,10 +32,10 @@ TEST(AwaitedRestart, IsNotNamedForTheSameValueInAnotherUnit)
     for (HostFacts &host : simulation.facts)
         host.settings = ServerSettings{{{"shared_buffers", {"131072", {"integer", "8kB"}, {}, {}}}}, {}};
     simulation.project.postgres.parameters["shared_buffers"] = "1024MB";
-    EXPECT_THAT(notesOf(simulation.plan()), IsEmpty());
+    EXPECT_THAT(simulation.plan().notes(), IsEmpty());
 
     simulation.project.postgres.parameters["shared_buffers"] = "1025MB";
-    EXPECT_EQ(notesOf(simulation.plan()).size(), 1U);
+    EXPECT_EQ(simulation.plan().notes().size(), 1U);
 }
 
 } // namespace

@@ -108,9 +108,9 @@ TEST(RunningCluster, WarnsThatADatabaseKeepsItsOwner)
     recordAs(simulation, "anna");
     const auto namesBothOwners = testing::Contains(testing::Truly(
         [](const Note &note) { return note.what.contains("seller") && note.what.contains("postgres"); }));
-    EXPECT_THAT(notesOf(simulation.plan()), testing::Not(namesBothOwners));
+    EXPECT_THAT(simulation.plan().notes(), testing::Not(namesBothOwners));
     simulation.project.postgres.databases[0].owner = "postgres";
-    EXPECT_THAT(notesOf(simulation.plan()), namesBothOwners);
+    EXPECT_THAT(simulation.plan().notes(), namesBothOwners);
 }
 
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)

@@ -42,7 +42,7 @@ TEST(SetByHand, ATagThatTheProjectLacksIsNamedBeforeItGoes)
 {
     Simulation simulation = converged(plainProject());
     editOnHost(simulation, "pg3", "nofailover: false", "nofailover: true");
-    const std::vector<Note> notes = notesOf(simulation.plan());
+    const std::vector<Note> notes = simulation.plan().notes();
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_EQ(notes.front().what, "removes the tag nofailover (true) from pg3");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("tags: {nofailover: true}"));
@@ -84,12 +84,12 @@ TEST(SetByHand, ARuleThatTheProjectLacksIsNamedBeforeItGoes)
     Simulation simulation = converged(plainProject());
     const QString rule = "hostssl app reports 10.7.0.0/16 cert";
     addRule(simulation, rule);
-    const std::vector<Note> notes = notesOf(simulation.plan());
+    const std::vector<Note> notes = simulation.plan().notes();
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_EQ(notes.front().what, "removes a rule from pg_hba.conf: " + rule);
 
     simulation.project.postgres.hba = {rule};
-    EXPECT_TRUE(notesOf(simulation.plan()).empty());
+    EXPECT_TRUE(simulation.plan().notes().empty());
     simulation.run();
     EXPECT_EQ(test::textOf(simulation.plan()).toStdString(), "nothing to do\n");
 }
@@ -98,7 +98,7 @@ TEST(SetByHand, OtherTlsForTheSameClientsIsNoLoss)
 {
     Simulation simulation = converged(plainProject());
     simulation.project.security.plainClients = true;
-    EXPECT_TRUE(notesOf(simulation.plan()).empty()) << test::textOf(simulation.plan()).toStdString();
+    EXPECT_TRUE(simulation.plan().notes().empty()) << test::textOf(simulation.plan()).toStdString();
 }
 
 TEST(AccessRules, NoLineOfTheProjectLocksMembersOut)
@@ -131,7 +131,7 @@ TEST(Listen, AnotherAddressTakesARestartThatThePlanNames)
     Simulation simulation = converged(plainProject());
     simulation.project.postgres.listen = Listen::All;
     const Plan plan = simulation.plan();
-    const std::vector<Note> notes = notesOf(plan);
+    const std::vector<Note> notes = plan.notes();
     ASSERT_EQ(notes.size(), 3U) << test::textOf(plan).toStdString();
     EXPECT_EQ(notes.front().what, "makes PostgreSQL on pg1 listen on *:5432 after its next restart");
     EXPECT_THAT(notes.front().hint.toStdString(), HasSubstr("howdahctl restart --role any"));
@@ -144,7 +144,7 @@ TEST(MemberTags, AnOldPatroniDoesNotKnowPriorities)
     Simulation simulation = converged(plainProject(), Release::Debian12);
     simulation.facts["pg2"].installed["patroni"] = "3.0.2-1";
     simulation.project.hosts[1].tags.failoverPriority = 2;
-    const std::vector<Note> notes = notesOf(simulation.plan());
+    const std::vector<Note> notes = simulation.plan().notes();
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_EQ(notes.front().what, "sets failover_priority on pg2, which Patroni 3.0.2-1 does not support");
 }

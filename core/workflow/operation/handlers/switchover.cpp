@@ -1,11 +1,15 @@
-#include "core/cluster/config/asynchronous_limits.h"
+#include "core/workflow/operation/handlers/handlers.h"
+
 #include "core/cluster/operation/conditions.h"
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
-#include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/operation/promotion_preview.h"
 #include "core/cluster/status/promotion_rule.h"
 #include "core/project/availability/pooler.h"
+#include "core/workflow/operation/switchover_commands.h"
+#include "core/workflow/operation/switchover_proof.h"
+#include "core/workflow/operation/synchronous_candidate.h"
+#include "core/workflow/workflow_text.h"
 
 namespace howdah {
 
@@ -84,9 +88,28 @@ std::optional<Error> refusedCandidate(const Switchover &operation, const QString
     return rejectedByPatroni(*candidate, project, status);
 }
 
-} // namespace
+bool isUndisturbedLeader(const ClusterStatus &before, const ClusterStatus &now)
+{
+    const MemberStatus *was = memberOf(before, before.leader);
+    const MemberStatus *is = memberOf(now, before.leader);
+    return now.leader == before.leader && is != nullptr && is->state.isHealthy()
+           && (was == nullptr || was->started == is->started);
+}
 
-OperationForecast forecastOf(const Switchover &operation, const Project &project, const ClusterStatus &status)
+/// Patroni accepts the request, and its HA loop then drops it. Only its log has the reason.
+Error rejectedSwitchover(const Switchover &switchover, const ClusterStatus &now)
+{
+    std::vector<CandidateVerdict> verdicts = candidateVerdicts(now, now.leader);
+    std::erase_if(verdicts, [&](const CandidateVerdict &one) {
+        return one.can() || (!switchover.candidate.isEmpty() && one.member != switchover.candidate);
+    });
+    return refusal("request-rejected",
+                   WorkflowText::tr("Patroni found no healthy candidate, and %1 is still the leader (%2)")
+                       .arg(now.leader, verdicts.empty() ? WorkflowText::tr("see the Patroni log on %1").arg(now.leader)
+                                                         : reasonsOf(verdicts)));
+}
+
+OperationForecast switchoverForecast(const Switchover &operation, const Project &project, const ClusterStatus &status)
 {
     OperationForecast f;
     f.danger = 1;
@@ -137,29 +160,115 @@ OperationForecast forecastOf(const Switchover &operation, const Project &project
         f.warn(Words::tr("Patroni runs the switchover at %1, and Howdah checks nothing at that time. A candidate that "
                          "has stopped streaming by then loses the latest commits.")
                    .arg(iso(operation.at)));
+    addScheduleWarning(f, operation.at, project);
     return f;
 }
 
-bool waitsForAllReplicas(const Switchover &switchover, const Project &project, const ClusterStatus &status)
-{
-    const MemberStatus *candidate = memberOf(status, switchover.candidate);
-    if (candidate == nullptr || synchronousModeInEffect(status) == SynchronousMode::Off || status.members.size() < 3
-        || project.isForeign())
-        return false;
-    // With quorum commit, every replica that streams becomes a synchronous standby by itself.
-    return switchover.at.isValid()
-           || (status.patroni.quorumCommit != QuorumCommit::On && !isSynchronous(candidate->role));
-}
+class SwitchoverHandler final : public OrderHandler<Switchover> {
+public:
+    using OrderHandler::OrderHandler;
 
-Operation decided(const Operation &operation, const ClusterStatus &status)
+    [[nodiscard]] OperationTraits traits() const override
+    {
+        return {.command = QStringLiteral("switchover"),
+                .description = QStringLiteral("switchover"),
+                .at = order_.at,
+                .isObservable = !order_.at.isValid(),
+                .canOutlastAnswer = true};
+    }
+
+    [[nodiscard]] OperationForecast forecast(const Project &project, const ClusterStatus &status) const override
+    {
+        return switchoverForecast(order_, project, status);
+    }
+
+    [[nodiscard]] Operation decided(const ClusterStatus &status) const override
+    {
+        if (!order_.candidate.isEmpty() || order_.at.isValid() || status.paused)
+            return order_;
+        const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
+        return verdicts.empty() || !verdicts.front().can() ? order_ : Switchover{verdicts.front().member};
+    }
+
+    [[nodiscard]] std::optional<PlannedSilence> silence(const QString & /*leader*/) const override
+    {
+        return order_.at.isValid() ? silenceOfScheduledSwitchover(order_.at) : PlannedSilence();
+    }
+
+    [[nodiscard]] OperationCall call(const ClusterStatus &status) const override
+    {
+        QJsonObject body{{QStringLiteral("leader"), status.leader}};
+        if (!order_.candidate.isEmpty())
+            body.insert(QStringLiteral("candidate"), order_.candidate);
+        if (order_.at.isValid())
+            body.insert(QStringLiteral("scheduled_at"), iso(order_.at));
+        return postCall(status.leader, QStringLiteral("/switchover"), body);
+    }
+
+    [[nodiscard]] InterruptedClients clients(const ClusterStatus &status) const override
+    {
+        QStringList successors;
+        for (const MemberStatus &member : status.members) {
+            if (order_.candidate.isEmpty() ? member.name != status.leader : member.name == order_.candidate)
+                successors << member.name;
+        }
+        return {status.leader, order_.candidate, successors};
+    }
+
+    [[nodiscard]] QString stoppedMember(const QString &leader) const override { return leader; }
+
+    void addStepsBefore(Plan &plan, const OperationContext &context) const override
+    {
+        prepareSynchronousCandidate(plan, order_, context.project, context.before);
+    }
+
+    void prepareRequest(OperationRequest &request, const OperationContext &context) const override
+    {
+        if (!order_.at.isValid())
+            addSwitchoverChecks(request, order_.candidate, context, SwitchoverPace::Prompt);
+    }
+
+    void completeStep(Step &step, const OperationContext &context) const override
+    {
+        step.interrupts = {context.before.leader, order_.candidate};
+        if (!order_.at.isValid())
+            step.changes.push_back(compareWithFork(context.project, context.before.leader, context.facts));
+    }
+
+    void addStepsAfter(Plan &plan, const OperationContext &context) const override
+    {
+        if (!order_.at.isValid())
+            restoreSynchronousCount(plan, order_, context.project, context.before);
+    }
+
+    [[nodiscard]] bool isSettled(const ClusterStatus &before, const ClusterStatus &now) const override
+    {
+        return order_.at.isValid()
+               || (!now.leader.isEmpty() && now.leader != before.leader
+                   && (order_.candidate.isEmpty() || now.leader == order_.candidate)
+                   && acceptsConnections(now, before.leader));
+    }
+
+    [[nodiscard]] std::optional<WaitState> waitState(const OperationPoll &poll,
+                                                     const OperationContext &context) const override
+    {
+        if (poll.answer.text == u"Switchover failed" && isUndisturbedLeader(context.before, poll.now))
+            return WaitState::failed(rejectedSwitchover(order_, poll.now));
+        return {};
+    }
+
+    [[nodiscard]] QString doubt(const OperationContext &context, const ClusterFacts &after) const override
+    {
+        return order_.at.isValid() ? QString()
+                                   : doubtAboutSwitchover(context.project, context.before.leader, context.facts, after);
+    }
+};
+
+} // namespace
+
+std::shared_ptr<const OperationHandler> makeHandler(const Switchover &order)
 {
-    if (const auto *patch = std::get_if<PatchConfig>(&operation))
-        return PatchConfig{withAsynchronousLimits(patch->changes, status)};
-    const auto *switchover = std::get_if<Switchover>(&operation);
-    if (switchover == nullptr || !switchover->candidate.isEmpty() || switchover->at.isValid() || status.paused)
-        return operation;
-    const std::vector<CandidateVerdict> verdicts = switchoverVerdicts(status);
-    return verdicts.empty() || !verdicts.front().can() ? operation : Switchover{verdicts.front().member};
+    return std::make_shared<SwitchoverHandler>(order);
 }
 
 } // namespace howdah

@@ -1,15 +1,17 @@
-#include "core/cluster/alerts/what_if.h"
+#include "core/workflow/operation/handlers/handlers.h"
+
 #include "core/cluster/operation/downtime.h"
 #include "core/cluster/operation/logical_effects.h"
-#include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/operation/stop_member.h"
+#include "core/cluster/status/promotion_rule.h"
 #include "core/cluster/status/writers.h"
-#include "core/project/services.h"
+#include "core/tools/host_script.h"
 
 namespace howdah {
 
 namespace {
 
-const EtcdVoterStatus *voterOn(const ClusterStatus &status, const QString &host)
+const EtcdVoterStatus *etcdMemberOn(const ClusterStatus &status, const QString &host)
 {
     const auto found = std::find_if(status.etcd.voters.begin(), status.etcd.voters.end(),
                                     [&](const EtcdVoterStatus &voter) { return voter.host == host; });
@@ -131,9 +133,7 @@ QStringList startEffects(ServiceId service)
     }
 }
 
-} // namespace
-
-bool isServing(const ServiceOrder &order, const ClusterStatus &status)
+bool isServiceWorking(const ServiceOrder &order, const ClusterStatus &status)
 {
     switch (order.service) {
     case ServiceId::Patroni: {
@@ -145,7 +145,7 @@ bool isServing(const ServiceOrder &order, const ClusterStatus &status)
                            : member->state.acceptsConnections() || member->takesWrites;
     }
     case ServiceId::Etcd: {
-        const EtcdVoterStatus *voter = voterOn(status, order.host);
+        const EtcdVoterStatus *voter = etcdMemberOn(status, order.host);
         return voter != nullptr && voter->answers;
     }
     case ServiceId::Haproxy: {
@@ -160,45 +160,143 @@ bool isServing(const ServiceOrder &order, const ClusterStatus &status)
     }
 }
 
-OperationForecast forecastOf(const ServiceOrder &order, const Project &project, const ClusterStatus &status)
+Command serviceCommand(const ServiceOrder &order, const ClusterStatus &status)
 {
-    OperationForecast f;
-    f.danger = 1;
-    const ClusterService &known = clusterService(order.service);
-    f.title = (order.start ? Words::tr("Start %1 on %2") : Words::tr("Stop %1 on %2")).arg(titleOf(known), order.host);
-    const auto refuse = [&](const char *code, const QString &what, const QString &hint) {
-        f.refused = refusal(code, what, hint);
-        return f;
-    };
-    const Host *host = project.findHost(order.host);
-    const QLatin1String service(known.name);
-    if (host == nullptr || !known.runsOn(project, *host))
-        return refuse("unknown-member",
-                      Words::tr("the project does not assign service %1 to host %2").arg(service, order.host), {});
-    if (status.unreachable.contains(order.host))
-        return refuse("host-unreadable", Words::tr("%1 is not responding").arg(order.host), {});
-    const bool serves = isServing(order, status);
-    if (serves && order.start)
-        return refuse("nothing-to-do", Words::tr("%1 is already running on %2").arg(service, order.host), {});
-    // What hangs or cannot start is stopped all the same.
-    if (order.start) {
-        f.effects << startEffects(order.service);
-        if (order.service == ServiceId::Patroni && secondWriters(status).contains(order.host))
-            f.warn(
-                Words::tr("When it rejoins as a replica, the commits that only %1 has are discarded.").arg(order.host));
-        else if (order.service == ServiceId::Patroni && !status.leader.isEmpty() && status.leader != order.host)
-            f.warn(Words::tr("If %1 was the leader before a failover, the commits that only it has are discarded.")
-                       .arg(order.host));
+    if (!order.start && order.service == ServiceId::Patroni && secondWriters(status).contains(order.host))
+        return stopMemberCommand(status.patroniUnit, status.postgresPort);
+    QStringList units = order.service == ServiceId::Patroni ? QStringList{status.patroniUnit} : QStringList();
+    for (const ServiceStatus &service : status.services) {
+        if (service.id == order.service && service.host == order.host)
+            units = service.units;
+    }
+    for (const BalancerStatus &balancer :
+         status.balancers) { // the project may describe an HAProxy that Howdah has not configured
+        if (order.service == ServiceId::Haproxy && balancer.host == order.host)
+            units = QStringList{balancer.unit};
+    }
+    if (order.start && order.service == ServiceId::Patroni)
+        return Command::script(hostScript("mount_and_start.sh"), units)
+            .shownAs(QStringLiteral("systemctl start ") + units.first());
+    return Command::program(QStringList{QStringLiteral("systemctl"), QLatin1String(order.start ? "start" : "stop")}
+                            + units);
+}
+
+class ServiceOrderHandler final : public OrderHandler<ServiceOrder> {
+public:
+    using OrderHandler::OrderHandler;
+
+    [[nodiscard]] OperationTraits traits() const override
+    {
+        const QString verb = QLatin1String(order_.start ? "start" : "stop");
+        return {.command = verb,
+                .description = QStringLiteral("%1 of %2 on %3")
+                                   .arg(verb, QLatin1String(clusterService(order_.service).name), order_.host),
+                .isObservable = true,
+                .runsOnHost = true,
+                .stoppedService = order_.start ? std::nullopt : std::optional(order_.service)};
+    }
+
+    [[nodiscard]] OperationForecast forecast(const Project &project, const ClusterStatus &status) const override
+    {
+        OperationForecast f;
+        f.danger = 1;
+        const ClusterService &known = clusterService(order_.service);
+        f.title =
+            (order_.start ? Words::tr("Start %1 on %2") : Words::tr("Stop %1 on %2")).arg(titleOf(known), order_.host);
+        const auto refuse = [&](const char *code, const QString &what, const QString &hint) {
+            f.refused = refusal(code, what, hint);
+            return f;
+        };
+        const Host *host = project.findHost(order_.host);
+        const QLatin1String service(known.name);
+        if (host == nullptr || !known.runsOn(project, *host))
+            return refuse("unknown-member",
+                          Words::tr("the project does not assign service %1 to host %2").arg(service, order_.host), {});
+        if (status.unreachable.contains(order_.host))
+            return refuse("host-unreadable", Words::tr("%1 is not responding").arg(order_.host), {});
+        const bool serves = isServiceWorking(order_, status);
+        if (serves && order_.start)
+            return refuse("nothing-to-do", Words::tr("%1 is already running on %2").arg(service, order_.host), {});
+        // What hangs or cannot start is stopped all the same.
+        if (order_.start) {
+            f.effects << startEffects(order_.service);
+            if (order_.service == ServiceId::Patroni && secondWriters(status).contains(order_.host))
+                f.warn(Words::tr("When it rejoins as a replica, the commits that only %1 has are discarded.")
+                           .arg(order_.host));
+            else if (order_.service == ServiceId::Patroni && !status.leader.isEmpty() && status.leader != order_.host)
+                f.warn(Words::tr("If %1 was the leader before a failover, the commits that only it has are discarded.")
+                           .arg(order_.host));
+            return f;
+        }
+        switch (order_.service) {
+        case ServiceId::Patroni: stopPatroni(f, order_.host, status); break;
+        case ServiceId::Etcd: stopEtcd(f, order_.host, status); break;
+        case ServiceId::Haproxy: stopHaproxy(f, order_.host, status); break;
+        default: stopOtherService(f, order_, status);
+        }
+        f.effects << Words::tr("The service stays stopped until you start it, deploy, or the host reboots.");
         return f;
     }
-    switch (order.service) {
-    case ServiceId::Patroni: stopPatroni(f, order.host, status); break;
-    case ServiceId::Etcd: stopEtcd(f, order.host, status); break;
-    case ServiceId::Haproxy: stopHaproxy(f, order.host, status); break;
-    default: stopOtherService(f, order, status);
+
+    [[nodiscard]] std::optional<PlannedSilence> silence(const QString &leader) const override
+    {
+        if (order_.start || clusterService(order_.service).protectedUnits == nullptr)
+            return {};
+        return order_.service == ServiceId::Patroni ? silenceOfMember(order_.host, leader) : PlannedSilence();
     }
-    f.effects << Words::tr("The service stays stopped until you start it, deploy, or the host reboots.");
-    return f;
+
+    /// A leader's shutdown writes a checkpoint first.
+    [[nodiscard]] OperationCall call(const ClusterStatus &status) const override
+    {
+        return {order_.host, {}, serviceCommand(order_, status).within(std::chrono::seconds(330))};
+    }
+
+    [[nodiscard]] QString stoppedMember(const QString & /*leader*/) const override
+    {
+        return !order_.start && order_.service == ServiceId::Patroni ? order_.host : QString();
+    }
+
+    void addStepsAfter(Plan &plan, const OperationContext &context) const override
+    {
+        if (awaitsReplica(context.before))
+            addReplicaWait(plan, order_.host, context);
+    }
+
+    [[nodiscard]] std::chrono::seconds waitLimit(const Project &project) const override
+    {
+        return std::chrono::seconds(project.patroni.ttl + 60);
+    }
+
+    /// In a paused cluster, PostgreSQL keeps running without its Patroni.
+    [[nodiscard]] bool isSettled(const ClusterStatus & /*before*/, const ClusterStatus &now) const override
+    {
+        return isServiceWorking(order_, now) == order_.start
+               || (!order_.start && order_.service == ServiceId::Patroni && now.paused
+                   && !secondWriters(now).contains(order_.host));
+    }
+
+    [[nodiscard]] std::optional<WaitState> waitState(const OperationPoll &poll,
+                                                     const OperationContext &context) const override
+    {
+        if (awaitsReplica(context.before) && hostIn(poll.facts, order_.host).patroni)
+            return withLeaderNews(WaitState::Kind::Met, context.before, poll.now);
+        return {};
+    }
+
+private:
+    /// Whether a step of its own follows the member's start. Its program cannot call a foreign HTTPS API.
+    [[nodiscard]] bool awaitsReplica(const ClusterStatus &before) const
+    {
+        return order_.start && order_.service == ServiceId::Patroni && !before.paused && !before.hasForeignHttps
+               && !before.leader.isEmpty() && before.leader != order_.host;
+    }
+};
+
+} // namespace
+
+std::shared_ptr<const OperationHandler> makeHandler(const ServiceOrder &order)
+{
+    return std::make_shared<ServiceOrderHandler>(order);
 }
 
 } // namespace howdah
