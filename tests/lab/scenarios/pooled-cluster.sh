@@ -8,7 +8,7 @@ pgbench_host=pg1
 # deploy_pooled CLUSTER: sets $balancers to their addresses
 deploy_pooled() {
     project "$1" --lb pg2,pg3 --extensions '' --no-disks --no-backup
-    edit 'p["pooler"] = {"enabled": True}'
+    edit 'p["pooler"] = {"enabled": True, "mode": "transaction"}'
     deploy "$1"
     balancers=$(address pg2),$(address pg3)
     pgbench_init "$(address pg2)" 5000
