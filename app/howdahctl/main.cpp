@@ -23,6 +23,7 @@
 #include "app/howdahctl/terminal/terminal_interaction.h"
 
 #include "app/howdahctl/commands/company_commands.h"
+#include "app/howdahctl/commands/host_commands.h"
 #include "app/howdahctl/commands/migrate_command.h"
 #include "app/howdahctl/commands/site_command.h"
 #include "app/howdahctl/commands/user_commands.h"
@@ -276,6 +277,7 @@ int main(int argc, char **argv)
     activity->callback([&] { code = runActivity(common, activityOptions); });
     addTablesCommand(app, arguments, common, code);
     addVacuumCommand(app, arguments, common, code);
+    addHostCommands(app, arguments, common, code);
     addSupportBundleCommand(app, arguments, common, code);
 
     int days = 90;

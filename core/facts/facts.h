@@ -69,6 +69,8 @@ struct Mount {
     qint64 available = 0; ///< bytes
     qint64 inodes = 0;    ///< for as many files there is room; 0 = without limit, or not told
     qint64 freeInodes = 0;
+    qint64 extent = 0;      ///< the bytes of its device that it covers; 0 = unknown, as with FactRequest::live
+    bool needsFstab = true; ///< false if a mount unit or a container's manager mounts it at boot
 };
 
 enum class FileKind { Absent, File, Directory, Link, Other };
@@ -271,6 +273,8 @@ struct HostFacts {
     std::vector<LinkFact> links{}; ///< with FactRequest::links
     bool isProxySilent = false;    ///< HAProxy has a statistics socket, and does not answer on it
     QStringList securityUpdates{}; ///< the packages of FactRequest::watchedPackages that have one pending
+    /// Path → bytes, two levels deep, on the data disks that are filling. With FactRequest::sizes.
+    QMap<QString, qint64> largestPaths{};
 
     [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
     {

@@ -335,7 +335,22 @@ mounts() {
     # findmnt counts no inodes before util-linux 2.39.
     frame inodes
     bounded 2 df --local --output=itotal,iavail,target
+    frame boot-mounts
+    [ ! -e /run/systemd/container ] || echo container
+    printf '%s\n' /etc/systemd/system/*.mount
 } 2>/dev/null
+
+# PATH…: prints "BLOCK-SIZE BLOCKS PATH" for those that are mount points. The size in statfs lacks the metadata.
+extents() {
+    while read -r source target type _; do
+        case " $* " in *" $target "*) ;; *) continue ;; esac
+        case $type in
+        xfs) bounded 5 xfs_growfs -n "$target" | awk -F '[ =,]+' '$1 == "data" { printf "%s %s ", $3, $5 }' ;;
+        ext4) bounded 5 dumpe2fs -h "$source" | awk '/^Block count:/ { count = $3 } /^Block size:/ { printf "%s %s ", $3, count }' ;;
+        esac
+        printf '%s\n' "$target"
+    done </proc/mounts
+}
 
 # SECTION TEST PATHS…: metadata as records of nine entries, and the content of those that pass the test: all by one process, line by line.
 look_at() {
@@ -466,6 +481,7 @@ the_rest() {
     carried
     [ "$live" != 0 ] || devices
     mounts
+    [ "$live" != 0 ] || [ "$postgres_port" = 0 ] || with_directories job extents extents
     if [ "$recovery" = 0 ]; then
         with_data_directories old_copies
         [ -z "$measure_data" ] || with_data_directories job data-parts bounded 15 sh -c "$measure_data" sh

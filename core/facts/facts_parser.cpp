@@ -111,6 +111,8 @@ Result<> addDisks(const Sections &sections, HostFacts &facts)
     if (!mounts)
         return fail(mounts.error());
     addInodes(sections.body("inodes"), *mounts);
+    addExtents(sections.body("extents"), *mounts);
+    addBootMounts(sections.body("boot-mounts"), *mounts);
     addMountPoints(*mounts, *devices);
     facts.devices = std::move(*devices);
     facts.mounts = std::move(*mounts);

@@ -23,6 +23,7 @@ struct PlanContext {
         nullptr; ///< the running leader; else who becomes it at the bootstrap; null without PostgreSQL hosts
     /// The newest deployment record on the hosts. learnContext() upgrades it, so it always has `managed`.
     std::optional<ClusterRecord> record{};
+    QStringList outOfService{}; ///< these hosts get no steps, and their facts may be only the remembered ones
 
     [[nodiscard]] const HostFacts &factsOf(const Host &host) const;
     [[nodiscard]] const Platform &platformOf(const Host &host) const;
@@ -39,6 +40,9 @@ class PlanBuilder;
 /// What the facts say of the cluster as a whole. nullopt: a host is not known or not supported, which the builder refuses.
 [[nodiscard]] std::optional<PlanContext> learnContext(const Project &project, const ClusterFacts &facts,
                                                       const PlanInputs &inputs, PlanBuilder &builder);
+/// The same for an operation on some hosts, which does not need the facts of the others.
+[[nodiscard]] Result<PlanContext> contextOfReachable(const Project &project, const ClusterFacts &facts,
+                                                     const PlanInputs &inputs);
 
 /// Ids of steps, as other recipes need them.
 [[nodiscard]] inline QString stepId(const Host &host, const char *what)

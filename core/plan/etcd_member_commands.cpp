@@ -33,6 +33,19 @@ QString etcdPeerUrl(const Project &project, const Host &voter)
         .arg(project.etcd.peerPort);
 }
 
+Command awaitAllVoters(const Project &project)
+{
+    return etcdScript(project, "await_etcd_members.sh", {})
+        .within(std::chrono::seconds(240))
+        .shownAs(PlanText::tr("poll etcdctl endpoint health --cluster until all members are healthy"));
+}
+
+Command moveEtcdLeaderAway(const Project &project)
+{
+    return etcdScript(project, "move_etcd_leader.sh", {})
+        .shownAs(PlanText::tr("etcdctl move-leader, if this member is the leader of etcd"));
+}
+
 Command addEtcdLearner(const Project &project, const Host &host)
 {
     const QString url = etcdPeerUrl(project, host);

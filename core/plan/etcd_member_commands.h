@@ -15,6 +15,11 @@ namespace howdah {
 /// On a voter that serves: takes the members with these peer URLs off the list. One that runs ends then.
 [[nodiscard]] Command removeEtcdMembers(const Project &project, const QStringList &peerUrls);
 
+/// Ends when every etcd member is healthy, and fails if one is not.
+[[nodiscard]] Command awaitAllVoters(const Project &project);
+/// On an etcd member that is about to stop. It never fails, because etcd would elect a leader anyway.
+[[nodiscard]] Command moveEtcdLeaderAway(const Project &project);
+
 /// On the host: stops its etcd, and puts aside what an earlier member of its name has left.
 [[nodiscard]] Command putOldEtcdMemberAside(const Project &project, const QString &data);
 /// On the host, which has no data yet: starts etcd once so that it joins. `cluster`: "pg1=https://…:2380,…", itself among them.

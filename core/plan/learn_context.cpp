@@ -1,5 +1,6 @@
 #include "core/plan/context.h"
 
+#include "core/plan/out_of_service.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
@@ -102,6 +103,25 @@ std::optional<PlanContext> learnContext(const Project &project, const ClusterFac
     context.record = recordIn(facts, project.cluster).record;
     if (context.record && !context.record->managed)
         context.record->managed = inferManagedEntries(context, *context.record);
+    context.outOfService = hostsOutOfService(project, facts);
+    return context;
+}
+
+Result<PlanContext> contextOfReachable(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+{
+    if (const std::optional<Error> foreign = refusalOfForeign(project))
+        return fail(*foreign);
+    PlanContext context{project, facts, inputs, {}, ClusterPaths(project.cluster), true, nullptr};
+    for (const Host &host : project.hosts) {
+        if (!facts.contains(host.name))
+            continue;
+        const Result<Platform> platform = platformFor(project, facts[host.name].os);
+        if (!platform)
+            return fail(platform.error());
+        context.platforms.insert(host.name, *platform);
+    }
+    context.leader = findLeader(context);
+    context.outOfService = hostsOutOfService(project, facts);
     return context;
 }
 

@@ -40,8 +40,17 @@ void StepBuilder::note(const std::vector<Note> &notes)
 
 void PlanBuilder::add(StepBuilder step)
 {
-    blocked_.insert(blocked_.end(), step.blocked_.begin(), step.blocked_.end());
+    if (leftOut_.contains(step.step_.host))
+        step.step_.changes.clear();
+    else
+        blocked_.insert(blocked_.end(), step.blocked_.begin(), step.blocked_.end());
     steps_.push_back(std::move(step.step_));
+}
+
+void PlanBuilder::addTrial(Trial trial)
+{
+    if (!leftOut_.contains(trial.host))
+        trials_.push_back(std::move(trial));
 }
 
 bool PlanBuilder::changesAny(const QStringList &stepIds) const

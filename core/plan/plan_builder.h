@@ -44,12 +44,14 @@ private:
 class PlanBuilder {
 public:
     void add(StepBuilder step);
+    /// From now on, the steps of these hosts count as empty, and neither their refusals nor their trials count.
+    void leaveOut(QStringList hosts) { leftOut_ = std::move(hosts); }
     void refuse(Error error) { blocked_.push_back(std::move(error)); }
     /// For what was left out because a fact is unread. Other steps may repair the cause, so this is a refusal only if there are none.
     void postpone(Error error) { postponed_.push_back(std::move(error)); }
     /// Dropped if the plan has no step.
     void warn(Note note) { warnings_.push_back(std::move(note)); }
-    void addTrial(Trial trial) { trials_.push_back(std::move(trial)); }
+    void addTrial(Trial trial);
     /// Whether one of these steps was added, with a change.
     [[nodiscard]] bool changesAny(const QStringList &stepIds) const;
     /// Of the steps that were added so far, including empty ones.
@@ -58,6 +60,7 @@ public:
     [[nodiscard]] Plan finish(const Redactor &redactor) const;
 
 private:
+    QStringList leftOut_;
     std::vector<Step> steps_;
     std::vector<Trial> trials_;
     std::vector<Error> postponed_;

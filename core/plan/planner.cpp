@@ -7,6 +7,7 @@
 #include "core/plan/context.h"
 #include "core/plan/member_check/member_check_recipe.h"
 #include "core/plan/new_access/new_access.h"
+#include "core/plan/out_of_service.h"
 #include "core/plan/package_folder.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/plan_text.h"
@@ -16,6 +17,7 @@
 #include "core/plan/recipes/former_values.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
 #include "core/plan/recipes/metrics/metrics_recipe.h"
+#include "core/plan/recipes/os/disk_move.h"
 #include "core/plan/recipes/os/huge_pages_recipe.h"
 #include "core/plan/recipes/os/locale.h"
 #include "core/plan/recipes/os/other_updaters.h"
@@ -120,7 +122,7 @@ void refuseMixedSorting(const PlanContext &context, PlanBuilder &builder)
         const QString &libc = context.factsOf(*member).libc;
         const auto locale = std::ranges::find_if(
             locales, [&](const QString &name) { return maySortDifferently(name, libc, expected.libc); });
-        if (locale == locales.end() || !isNewMember(context, *member))
+        if (locale == locales.end() || !isNewMember(context, *member) || context.outOfService.contains(member->name))
             continue;
         builder.refuse(
             refusal("version-mismatch",
@@ -248,6 +250,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.files = platforms.files + QStringList{QStringLiteral("/etc/fstab")};
     request.directories = platforms.directories;
     askForOtherUpdaters(request);
+    askForOutOfService(project, request);
     askForServices(project, host, request);
     request.users = {QStringLiteral("postgres"), QStringLiteral("etcd"), QStringLiteral("haproxy")};
     askForMetrics(project, host, request);
@@ -335,17 +338,23 @@ QMap<QString, QString> deployedParameters(const Project &project, const ClusterF
     return wantedParameters({project, facts, none, {}, ClusterPaths(project.cluster), false, nullptr});
 }
 
-Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs)
+Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs, const PlanOptions &options)
 {
     if (const std::optional<Error> interrupted = refusalOfInterruptedUpgrade(project, facts))
         return {{}, {*interrupted}};
     PlanBuilder builder;
     const Redactor redactor(inputs.secrets);
 
-    const std::optional<PlanContext> known = learnContext(project, facts, inputs, builder);
+    std::optional<PlanContext> known = learnContext(project, facts, inputs, builder);
     if (!known)
         return builder.finish(redactor);
+    known->outOfService.removeAll(options.returningHost);
     const PlanContext &context = *known;
+    builder.leaveOut(context.outOfService);
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        if (!context.initialized && context.outOfService.contains(member->name))
+            return {{}, {refusalOfOutOfService(member->name, PlanText::tr("no other member has the cluster’s data"))}};
+    }
 
     refuseRemovedMembers(context, builder);
     refuseStaleFiles(context, builder);
@@ -354,6 +363,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     refuseUnusableSecrets(context, builder);
     refuseUnusableLdapSecrets(context, builder);
     refuseUnsafeChanges(context, builder);
+    refuseFixedSettings(context, builder);
     refuseUnusablePorts(context, builder);
     refuseToReplaceLostCluster(context, builder);
     refuseUnusableVirtualIp(context, builder);
@@ -410,10 +420,15 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planOwnSettings(context, builder);
     planLostSlots(context, builder);
     planAlerting(context, builder);
+    if (options.returningHost.isEmpty())
+        planOutOfServiceRecord(context, builder);
+    planDiskMoves(context, builder);
     Plan whole = builder.finish(redactor);
     guardPrivilegedAccess(context, whole);
     guardFormerValues(context, whole);
-    protectClientsFromRestarts(context, whole);
+    refuseSecondOutage(context, whole);
+    protectClientsFromRestarts(context, whole, options);
+    protectClientsFromDiskMoves(context, whole, options);
     return whole;
 }
 

@@ -33,9 +33,21 @@ struct PlanInputs {
 /// Every package that the project wants on the host, installed or not. Blocked when its OS is not supported.
 [[nodiscard]] Result<QStringList> wantedPackages(const Project &project, const Host &host, const HostFacts &facts);
 
+struct PlanContext;
+
+struct PlanOptions {
+    /// This host gets its steps although it is out of service.
+    QString returningHost{};
+    /// May add a switchover before the step that restarts the leader, and returns whether it has. Otherwise the leader restarts in place.
+    std::function<bool(const PlanContext &, Plan &, const QString &step)> switchOverBefore{};
+    /// Moves the leader and the clients away before a step that stops the member for long.
+    std::function<void(const PlanContext &, Plan &, const QString &step)> evacuateBefore{};
+};
+
 /// The difference between what the project wants and what the hosts are. Pure: no I/O, no clock, no randomness;
-/// the same values give the same plan to the byte. Needs facts of every host of the project.
-[[nodiscard]] Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs);
+/// the same values give the same plan to the byte. Needs facts of every host that is in service.
+[[nodiscard]] Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &inputs,
+                        const PlanOptions &options = {});
 
 /// PostgreSQL's parameters as the next deployment sets them for all members: the project's own, and what follows from the hosts' size. Empty:
 /// not every database host is in `facts`. Pure.

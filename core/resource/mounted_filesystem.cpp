@@ -113,6 +113,14 @@ QString blankDevicesOf(const HostFacts &facts)
                            : ResourceText::tr("blank devices on this host: %1").arg(known.join(QStringLiteral(", ")));
 }
 
+Blocked missingDevice(const MountedFilesystem &wanted, const HostFacts &facts)
+{
+    return refuse(
+        "disk-missing",
+        ResourceText::tr("%1 has no block device %2 to mount at %3").arg(facts.host, wanted.device, wanted.mountPoint),
+        blankDevicesOf(facts));
+}
+
 /// Why nothing of ours can be mounted at the place, whatever the device is.
 std::optional<Blocked> refusedPlace(const MountedFilesystem &wanted, const HostFacts &facts, const BlockDevice &device)
 {
@@ -238,9 +246,7 @@ Check MountedFilesystem::check(const HostFacts &facts) const
 {
     const BlockDevice *found = deviceFor(*this, facts);
     if (found == nullptr)
-        return refuse("disk-missing",
-                      ResourceText::tr("%1 has no block device %2 to mount at %3").arg(facts.host, device, mountPoint),
-                      blankDevicesOf(facts));
+        return missingDevice(*this, facts);
     if (const std::optional<Blocked> refused = refusedPlace(*this, facts, *found))
         return *refused;
     const FileFact &fstab = facts.file(QStringLiteral("/etc/fstab"));
@@ -275,6 +281,21 @@ Check MountedFilesystem::check(const HostFacts &facts) const
                      : formatted ? ResourceText::tr("Mount %1 at %2").arg(found->path, mountPoint)
                                  : ResourceText::tr("Format %1 (%2) as %3 and mount it at %4")
                                        .arg(found->path, sizeOf(*found), type, mountPoint);
+    return change;
+}
+
+Check MountedFilesystem::checkFormat(const HostFacts &facts) const
+{
+    const BlockDevice *found = facts.device(device);
+    if (found == nullptr)
+        return missingDevice(*this, facts);
+    if (isOurs(*this, *found))
+        return Unchanged{QStringLiteral("%1 is formatted").arg(found->path)};
+    if (const std::optional<Blocked> refused = refusedDevice(*this, facts, *found))
+        return *refused;
+    Change change;
+    change.summary = ResourceText::tr("Format %1 (%2) as %3").arg(found->path, sizeOf(*found), type);
+    addFormat(change, *this, facts, *found);
     return change;
 }
 

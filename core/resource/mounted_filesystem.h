@@ -16,6 +16,8 @@ struct MountedFilesystem {
     QString owner = QStringLiteral("postgres");
 
     [[nodiscard]] Check check(const HostFacts &facts) const;
+    /// Only formats `device`, whatever is mounted at the mount point.
+    [[nodiscard]] Check checkFormat(const HostFacts &facts) const;
     /// The device that the change of check() formats; null = none.
     [[nodiscard]] const BlockDevice *deviceToFormat(const HostFacts &facts) const;
     /// What /etc/fstab is after the change: the next one of the host has to add its line to that.

@@ -1,5 +1,6 @@
 #include "core/workflow/cluster_session.h"
 
+#include "core/plan/out_of_service.h"
 #include "core/run/survey/settled_survey.h"
 #include "core/run/survey/watch.h"
 #include "core/workflow/workflow_text.h"
@@ -220,6 +221,16 @@ Result<Survey> requireAllHosts(const Project &project, Result<Survey> found)
         first.evidence = all.join(u'\n');
     }
     return fail(first);
+}
+
+Result<Survey> requireHostsInService(const Project &project, Result<Survey> found)
+{
+    if (found && !found->failures.isEmpty()) {
+        found->facts = withRecalledHosts(project, found->facts);
+        found->failures.removeIf(
+            [&](const QMap<QString, Error>::iterator &host) { return found->facts.contains(host.key()); });
+    }
+    return requireAllHosts(project, std::move(found));
 }
 
 Result<Survey> requireAnyHost(const Project &project, Result<Survey> found)

@@ -78,6 +78,8 @@ private:
 
 /// The survey, or an error that names the hosts which did not answer.
 [[nodiscard]] Result<Survey> requireAllHosts(const Project &project, Result<Survey> found);
+/// Likewise, but a host that is out of service need not answer. It then has the facts that were remembered when it was taken out.
+[[nodiscard]] Result<Survey> requireHostsInService(const Project &project, Result<Survey> found);
 /// The survey, or an error if no host answered: then nothing is known about the cluster, not even that it has no leader.
 [[nodiscard]] Result<Survey> requireAnyHost(const Project &project, Result<Survey> found);
 

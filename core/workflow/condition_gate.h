@@ -6,6 +6,10 @@ namespace howdah {
 
 // Applies the table of conditions (core/cluster/operation/condition_table.h) to a workflow.
 
+/// Strictest first. Pure.
+[[nodiscard]] std::vector<Condition> conditionsIn(const Project &project, ClusterFacts facts, const QDateTime &now,
+                                                  const std::vector<OperationIntent> &intents);
+
 /// Adds the refusal, the losses that require confirmation, and the warnings to the plan and its forecast. Pure.
 void applyConditions(const WorkflowInfo &info, Prepared &prepared);
 

@@ -91,6 +91,8 @@ Wait waitUntilHealthy(const Project &project)
                     return WaitState{Met};
                 WaitState all;
                 for (const MemberStatus &member : status.members) {
+                    if (status.isExcused(member.name))
+                        continue;
                     const WaitState one =
                         judgeMember(project, status, member.name, {input.facts, input.output, input.elapsed}, false);
                     if (one.kind == Progressing || (one.kind == Failed && all.kind == Pending))

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/cluster/journal/cluster_journal.h"
+#include "core/cluster/operation/conditions.h"
 #include "core/cluster/operation/operation.h"
 #include "core/plan/planner.h"
 #include "core/workflow/alerting/planned_silence.h"
@@ -65,6 +66,7 @@ struct WorkflowInfo {
     /// "KIND [MEMBER]", by which `status` and Monitor name the run (task_table.cpp); "" = `name`.
     QString activity{};
     bool isUrgent = false; ///< the run does not wait again for a host that was unreachable in the review
+    std::optional<OperationIntent> stop{}; ///< for the table of conditions, if the run only stops a service
 };
 
 /// One kind of change to a cluster. The runner (runner.h) calls these functions in the order below. An object serves one run, and keeps

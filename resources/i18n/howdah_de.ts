@@ -3849,6 +3849,82 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>List the updates.</source>
         <translation>Listen Sie die Updates auf.</translation>
     </message>
+    <message>
+        <source>%1 is out of service.</source>
+        <translation>%1 ist außer Betrieb.</translation>
+    </message>
+    <message>
+        <source>%1 is out of service. %2 took it out at %3.</source>
+        <translation>%1 ist außer Betrieb. %2 hat ihn um %3 außer Betrieb genommen.</translation>
+    </message>
+    <message>
+        <source>Return it when the work is done.</source>
+        <translation>Nehmen Sie ihn nach der Arbeit wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>its services are running nevertheless, and may not start after a reboot</source>
+        <translation>seine Dienste laufen trotzdem und starten nach einem Neustart womöglich nicht</translation>
+    </message>
+    <message>
+        <source>Return it to service, or take it out again.</source>
+        <translation>Nehmen Sie ihn wieder in Betrieb oder erneut außer Betrieb.</translation>
+    </message>
+    <message>
+        <source>etcd loses its quorum if another of its members fails</source>
+        <translation>etcd verliert sein Quorum, wenn ein weiteres Mitglied ausfällt</translation>
+    </message>
+    <message>
+        <source>Return %1 to service now.</source>
+        <translation>Nehmen Sie %1 jetzt wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>Power on %1, and return it to service now.</source>
+        <translation>Schalten Sie %1 ein, und nehmen Sie ihn jetzt wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>the remaining hosts do not keep the cluster available</source>
+        <translation>die übrigen Hosts halten den Cluster nicht verfügbar</translation>
+    </message>
+    <message>
+        <source>%1 is joining the cluster.</source>
+        <translation>%1 tritt dem Cluster bei.</translation>
+    </message>
+    <message>
+        <source>It serves once the project is deployed.</source>
+        <translation>Er ist in Betrieb, sobald das Projekt bereitgestellt ist.</translation>
+    </message>
+    <message>
+        <source>%1 is leaving the cluster.</source>
+        <translation>%1 verlässt den Cluster.</translation>
+    </message>
+    <message>
+        <source>most of the space is used by %1</source>
+        <translation>den meisten Platz belegt %1</translation>
+    </message>
+    <message>
+        <source>Free space without deleting files in pg_wal; or enlarge the device, or choose a larger one in the project, and deploy.</source>
+        <translation>Schaffen Sie Platz, ohne Dateien in pg_wal zu löschen; oder vergrößern Sie das Gerät oder wählen Sie im Projekt ein größeres, und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>Free space without deleting files in pg_wal; or enlarge the device, and deploy.</source>
+        <translation>Schaffen Sie Platz, ohne Dateien in pg_wal zu löschen; oder vergrößern Sie das Gerät, und stellen Sie bereit.</translation>
+    </message>
+    <message>
+        <source>%1: %2 would not be mounted at boot.</source>
+        <translation>%1: %2 würde beim Start nicht eingehängt.</translation>
+    </message>
+    <message>
+        <source>/etc/fstab has no entry for it, so the cluster’s data would be missing after a reboot</source>
+        <translation>/etc/fstab hat keinen Eintrag dafür, sodass die Daten des Clusters nach einem Neustart fehlen würden</translation>
+    </message>
+    <message>
+        <source>Deploy again to restore the entry.</source>
+        <translation>Stellen Sie erneut bereit, um den Eintrag wiederherzustellen.</translation>
+    </message>
+    <message>
+        <source>Add an entry for %1 to /etc/fstab.</source>
+        <translation>Tragen Sie %1 in /etc/fstab ein.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -4817,6 +4893,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>does not follow the leader</source>
         <translation>folgt dem Leader nicht</translation>
+    </message>
+    <message>
+        <source>out of service</source>
+        <translation>außer Betrieb</translation>
+    </message>
+    <message>
+        <source>joining</source>
+        <translation>tritt bei</translation>
+    </message>
+    <message>
+        <source>leaving</source>
+        <translation>wird entfernt</translation>
     </message>
 </context>
 <context>
@@ -6822,6 +6910,14 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Use the host name in the source&apos;s certificate, and add sslrootcert=FILE with its CA to the connection string. If you trust the network to a source without TLS, add sslmode=disable.</source>
         <translation>Verwenden Sie den Hostnamen aus dem Zertifikat der Quelle, und ergänzen Sie die Verbindungszeichenfolge um sslrootcert=FILE mit ihrer CA. Wenn Sie dem Netz zu einer Quelle ohne TLS vertrauen, ergänzen Sie sslmode=disable.</translation>
+    </message>
+    <message>
+        <source>could not move %1: a process is writing to it</source>
+        <translation>%1 konnte nicht verschoben werden: Ein Prozess schreibt darauf</translation>
+    </message>
+    <message>
+        <source>The member uses its old disk again. Find the process with fuser -vm, such as a restore test or an open copy, stop it, and deploy again.</source>
+        <translation>Das Mitglied verwendet wieder seine alte Festplatte. Suchen Sie den Prozess mit fuser -vm, etwa einen Wiederherstellungstest oder eine geöffnete Kopie, beenden Sie ihn, und stellen Sie erneut bereit.</translation>
     </message>
 </context>
 <context>
@@ -11599,6 +11695,46 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>HAProxy on %1 cannot route to %2, so its clients could not write after a switchover.</source>
         <translation>HAProxy auf %1 kann nicht zu %2 weiterleiten; seine Clients könnten nach einem Switchover nicht schreiben.</translation>
     </message>
+    <message>
+        <source>Return %1 to service first.</source>
+        <translation>Nehmen Sie zuerst %1 wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>Writes can stop: etcd loses its quorum without %1, and no failover is possible.</source>
+        <translation>Schreibzugriffe können ausfallen: Ohne %1 verliert etcd sein Quorum, und kein Failover ist möglich.</translation>
+    </message>
+    <message>
+        <source>Writes will stop: etcd loses its quorum without %1.</source>
+        <translation>Schreibzugriffe fallen aus: Ohne %1 verliert etcd sein Quorum.</translation>
+    </message>
+    <message>
+        <source>Writes stop at the next fault, until %1 is back</source>
+        <translation>Schreibzugriffe fallen beim nächsten Fehler aus, bis %1 zurück ist</translation>
+    </message>
+    <message>
+        <source>Writes will stop: no other member can be the leader instead of %1.</source>
+        <translation>Schreibzugriffe fallen aus: Kein anderes Mitglied kann statt %1 Leader sein.</translation>
+    </message>
+    <message>
+        <source>Writes will stop: synchronous mode is strict, and too few replicas remain without %1.</source>
+        <translation>Schreibzugriffe fallen aus: Der synchrone Modus ist strikt, und ohne %1 bleiben zu wenige Replikate.</translation>
+    </message>
+    <message>
+        <source>Without %1, the leader has no replica, so no failover is possible.</source>
+        <translation>Ohne %1 hat der Leader kein Replikat, sodass kein Failover möglich ist.</translation>
+    </message>
+    <message>
+        <source>Clients will lose the cluster: %1 is the last load balancer that runs %2.</source>
+        <translation>Clients verlieren den Cluster: %1 ist der letzte Load-Balancer, auf dem %2 läuft.</translation>
+    </message>
+    <message>
+        <source>The leader, %1, restarts in a switchover to %2. Writes stop for a few seconds.</source>
+        <translation>Der Leader %1 wird bei einem Switchover zu %2 neu gestartet. Schreibzugriffe fallen einige Sekunden aus.</translation>
+    </message>
+    <message>
+        <source>takes no part in the recovery</source>
+        <translation>nimmt nicht an der Wiederherstellung teil</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Plan</name>
@@ -14741,14 +14877,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>prüfen Sie etcd und Patroni mit %1, und versuchen Sie es dann erneut</translation>
     </message>
     <message>
-        <source>leaves the locale and the data checksums as they are, because only a new cluster takes them from the project</source>
-        <translation>lässt Locale und Datenprüfsummen unverändert, weil nur ein neuer Cluster sie aus dem Projekt übernimmt</translation>
-    </message>
-    <message>
-        <source>to change them, deploy a new cluster and move the databases with %1</source>
-        <translation>um sie zu ändern, stellen Sie einen neuen Cluster bereit und verschieben Sie die Datenbanken mit %1</translation>
-    </message>
-    <message>
         <source>could not read the backups in %1: %2</source>
         <translation>die Backups in %1 konnten nicht gelesen werden: %2</translation>
     </message>
@@ -14763,14 +14891,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>move the leader to another member with %1, then deploy again</source>
         <translation>verlegen Sie den Leader mit %1 auf ein anderes Mitglied und stellen Sie dann erneut bereit</translation>
-    </message>
-    <message>
-        <source>does not change the owner of database %1 from %2 to %3</source>
-        <translation>ändert den Eigentümer der Datenbank %1 nicht von %2 auf %3</translation>
-    </message>
-    <message>
-        <source>unless you have done so, run REASSIGN OWNED in that database</source>
-        <translation>führen Sie in dieser Datenbank REASSIGN OWNED aus, falls noch nicht geschehen</translation>
     </message>
     <message>
         <source>Copy the encryption settings of former backups</source>
@@ -15067,6 +15187,158 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Restart etcd if a host outside the project is connected to it</source>
         <translation>etcd neu starten, falls ein Host außerhalb des Projekts mit ihm verbunden ist</translation>
+    </message>
+    <message>
+        <source>etcdctl move-leader, if this member is the leader of etcd</source>
+        <translation>etcdctl move-leader, falls dieses Mitglied der Leader von etcd ist</translation>
+    </message>
+    <message>
+        <source>%1 is out of service, and %2</source>
+        <translation>%1 ist außer Betrieb, und %2</translation>
+    </message>
+    <message>
+        <source>Return it to service first.</source>
+        <translation>Nehmen Sie ihn zuerst wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>Record which hosts are out of service</source>
+        <translation>Festhalten, welche Hosts außer Betrieb sind</translation>
+    </message>
+    <message>
+        <source>the cluster cannot also spare %1 for the step “%2”</source>
+        <translation>der Cluster kann für den Schritt „%2“ nicht auch auf %1 verzichten</translation>
+    </message>
+    <message>
+        <source>%1 cannot be changed in a cluster that exists</source>
+        <translation>%1 lässt sich in einem bestehenden Cluster nicht ändern</translation>
+    </message>
+    <message>
+        <source>Set it back to “%1”.</source>
+        <translation>Setzen Sie den Wert auf „%1“ zurück.</translation>
+    </message>
+    <message>
+        <source>a deployment cannot change the owner of database %1 from %2 to %3</source>
+        <translation>eine Bereitstellung kann den Eigentümer der Datenbank %1 nicht von %2 in %3 ändern</translation>
+    </message>
+    <message>
+        <source>Set the owner back. Or create the role, give it the database with ALTER DATABASE … OWNER TO and the objects with REASSIGN OWNED, and deploy again.</source>
+        <translation>Setzen Sie den Eigentümer zurück. Oder legen Sie die Rolle an, übertragen Sie ihr die Datenbank mit ALTER DATABASE … OWNER TO und die Objekte mit REASSIGN OWNED, und stellen Sie erneut bereit.</translation>
+    </message>
+    <message>
+        <source>%1 applies only to a cluster that does not exist yet</source>
+        <translation>%1 gilt nur für einen Cluster, der noch nicht besteht</translation>
+    </message>
+    <message>
+        <source>Set it back. To return this cluster to an earlier time, use %1. For other data, deploy a new cluster.</source>
+        <translation>Setzen Sie den Wert zurück. Um diesen Cluster auf einen früheren Zeitpunkt zurückzusetzen, verwenden Sie %1. Stellen Sie für andere Daten einen neuen Cluster bereit.</translation>
+    </message>
+    <message>
+        <source>To change it, deploy a new cluster and move the databases with %1.</source>
+        <translation>Stellen Sie zum Ändern einen neuen Cluster bereit, und übertragen Sie die Datenbanken mit %1.</translation>
+    </message>
+    <message>
+        <source>To move the leader, use %1.</source>
+        <translation>Verwenden Sie %1, um den Leader zu wechseln.</translation>
+    </message>
+    <message>
+        <source>cannot move %1 of %2 to another disk: it is the only member, and would be down for the whole copy</source>
+        <translation>%1 von %2 lässt sich nicht auf eine andere Festplatte verschieben: Es ist das einzige Mitglied und fiele während des ganzen Kopierens aus</translation>
+    </message>
+    <message>
+        <source>Name the present device again, and enlarge it. Or add a replica first.</source>
+        <translation>Geben Sie wieder das bisherige Gerät an, und vergrößern Sie es. Oder fügen Sie zuerst ein Replikat hinzu.</translation>
+    </message>
+    <message>
+        <source>cannot move %1 of %2 to %3: it holds %4, and the device has only %5</source>
+        <translation>%1 von %2 lässt sich nicht auf %3 verschieben: Es enthält %4, und das Gerät hat nur %5</translation>
+    </message>
+    <message>
+        <source>Choose a larger device, or free space first.</source>
+        <translation>Wählen Sie ein größeres Gerät, oder schaffen Sie zuerst Platz.</translation>
+    </message>
+    <message>
+        <source>cannot move %1 of %2: another file system is mounted at %3</source>
+        <translation>%1 von %2 lässt sich nicht verschieben: Unter %3 ist ein anderes Dateisystem eingehängt</translation>
+    </message>
+    <message>
+        <source>Name the present device again, and enlarge it. Or unmount the other file system first.</source>
+        <translation>Geben Sie wieder das bisherige Gerät an, und vergrößern Sie es. Oder hängen Sie zuerst das andere Dateisystem aus.</translation>
+    </message>
+    <message>
+        <source>Move %1 from %2 to %3</source>
+        <translation>%1 von %2 auf %3 verschieben</translation>
+    </message>
+    <message>
+        <source>stop the member, remount %1 read-only, cp -a it to %2, name that in /etc/fstab, mount it, start the member</source>
+        <translation>Mitglied stoppen, %1 schreibgeschützt einhängen, mit cp -a auf %2 kopieren, dieses in /etc/fstab eintragen und einhängen, Mitglied starten</translation>
+    </message>
+    <message>
+        <source>the service of %1 while %2 is copied from %3 to %4</source>
+        <translation>den Dienst von %1, während %2 von %3 auf %4 kopiert wird</translation>
+    </message>
+    <message>
+        <source>The old disk is left as it is, and is no longer mounted.</source>
+        <translation>Die alte Festplatte bleibt unverändert und wird nicht mehr eingehängt.</translation>
+    </message>
+    <message>
+        <source>The copy that an earlier move has left on %1 is replaced.</source>
+        <translation>Die Kopie, die ein früheres Verschieben auf %1 hinterlassen hat, wird ersetzt.</translation>
+    </message>
+    <message>
+        <source>the project names another disk for it</source>
+        <translation>das Projekt nennt eine andere Festplatte für ihn</translation>
+    </message>
+    <message>
+        <source>Move the member to its new disk</source>
+        <translation>Mitglied auf seine neue Festplatte verschieben</translation>
+    </message>
+    <message>
+        <source>Wait for the member to catch up</source>
+        <translation>Warten, bis das Mitglied aufgeholt hat</translation>
+    </message>
+    <message>
+        <source>Grow %1 from %2 to %3</source>
+        <translation>%1 von %2 auf %3 vergrößern</translation>
+    </message>
+    <message>
+        <source>Move the leader of etcd away</source>
+        <translation>Leader von etcd verlegen</translation>
+    </message>
+    <message>
+        <source>no other member has the cluster’s data</source>
+        <translation>kein anderes Mitglied hat die Daten des Clusters</translation>
+    </message>
+    <message>
+        <source>Or add etcd members first, so that there are three.</source>
+        <translation>Oder fügen Sie zuerst etcd-Mitglieder hinzu, sodass es drei sind.</translation>
+    </message>
+    <message>
+        <source>Or add a replica first, or turn off strict synchronous mode meanwhile.</source>
+        <translation>Oder fügen Sie zuerst ein Replikat hinzu, oder schalten Sie den strikten synchronen Modus solange aus.</translation>
+    </message>
+    <message>
+        <source>cannot move %1 of %2: the cluster is paused, so Patroni would not stop PostgreSQL</source>
+        <translation>%1 von %2 lässt sich nicht verschieben: Der Cluster ist pausiert, sodass Patroni PostgreSQL nicht stoppen würde</translation>
+    </message>
+    <message>
+        <source>Resume automatic failover first.</source>
+        <translation>Setzen Sie zuerst das automatische Failover fort.</translation>
+    </message>
+    <message>
+        <source>cannot move %1 of %2: writes would stop for the whole copy</source>
+        <translation>%1 von %2 lässt sich nicht verschieben: Schreibzugriffe fielen während des ganzen Kopierens aus</translation>
+    </message>
+    <message>
+        <source>Name the present device again, and enlarge it.</source>
+        <translation>Geben Sie wieder das bisherige Gerät an, und vergrößern Sie es.</translation>
+    </message>
+    <message>
+        <source>cannot mount %1 on %2: after a move, several disks have a copy of it</source>
+        <translation>%1 lässt sich auf %2 nicht einhängen: Nach einem Verschieben haben mehrere Festplatten eine Kopie davon</translation>
+    </message>
+    <message>
+        <source>Name the current one by its link in /dev/disk/by-id, or detach the others.</source>
+        <translation>Geben Sie die aktuelle mit ihrem Link in /dev/disk/by-id an, oder trennen Sie die anderen.</translation>
     </message>
 </context>
 <context>
@@ -15626,6 +15898,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Connections through the load balancers can be interrupted for several seconds while Patroni restarts on %1</source>
         <translation>Verbindungen über die Load-Balancer können für einige Sekunden unterbrochen werden, während Patroni auf %1 neu startet</translation>
+    </message>
+    <message>
+        <source>The deployment %1</source>
+        <translation>Die Bereitstellung %1</translation>
+    </message>
+    <message>
+        <source>Writes are interrupted for a few seconds by a switchover from %1</source>
+        <translation>Ein Switchover von %1 unterbricht Schreibzugriffe für einige Sekunden</translation>
     </message>
 </context>
 <context>
@@ -18665,6 +18945,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
         <source>if you have renamed the host, restore its name; otherwise, to use the existing file system, set disks.mode to ownership</source>
         <translation>wenn Sie den Host umbenannt haben, stellen Sie seinen Namen wieder her; andernfalls setzen Sie disks.mode auf ownership, um das vorhandene Dateisystem zu verwenden</translation>
     </message>
+    <message>
+        <source>Format %1 (%2) as %3</source>
+        <translation>%1 (%2) als %3 formatieren</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Run</name>
@@ -19710,6 +19994,26 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>Acknowledgment of lost transactions</source>
         <translation>Bestätigung verlorener Transaktionen</translation>
+    </message>
+    <message>
+        <source>Take out of service</source>
+        <translation>Außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Withdrawal of a host from service</source>
+        <translation>Außerbetriebnahme eines Hosts</translation>
+    </message>
+    <message>
+        <source>Return to service</source>
+        <translation>Wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Return of %1 to service</source>
+        <translation>Wiederinbetriebnahme von %1</translation>
+    </message>
+    <message>
+        <source>Rolling reboot</source>
+        <translation>Rollierender Neustart der Hosts</translation>
     </message>
 </context>
 <context>
@@ -24359,6 +24663,234 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The former disks of %1 can still have these secrets: %2. Unless you control or have erased those disks, replace the secrets; begin with %3.</source>
         <translation>Die früheren Datenträger von %1 können noch diese Secrets enthalten: %2. Ersetzen Sie die Secrets, sofern Sie diese Datenträger nicht kontrollieren oder gelöscht haben; beginnen Sie mit %3.</translation>
+    </message>
+    <message>
+        <source>the availability of %1, until %2 is back</source>
+        <translation>die Verfügbarkeit von %1, bis %2 zurück ist</translation>
+    </message>
+    <message>
+        <source>this operation needs that host</source>
+        <translation>dieser Vorgang braucht den Host</translation>
+    </message>
+    <message>
+        <source>Deploy again to adapt the settings to the new size of the disks.</source>
+        <translation>Stellen Sie erneut bereit, um die Einstellungen an die neue Größe der Festplatten anzupassen.</translation>
+    </message>
+    <message>
+        <source>A switchover would lose %1.</source>
+        <translation>Ein Switchover verlöre %1.</translation>
+    </message>
+    <message>
+        <source>Wait for the load balancer</source>
+        <translation>Auf den Load-Balancer warten</translation>
+    </message>
+    <message>
+        <source>%1 routes to the leader</source>
+        <translation>%1 leitet zum Leader weiter</translation>
+    </message>
+    <message>
+        <source>Wait until the cluster uses the member</source>
+        <translation>Warten, bis der Cluster das Mitglied verwendet</translation>
+    </message>
+    <message>
+        <source>Patroni and the load balancers have noticed %1</source>
+        <translation>Patroni und die Load-Balancer haben %1 bemerkt</translation>
+    </message>
+    <message>
+        <source>the project has no host %1</source>
+        <translation>das Projekt hat keinen Host %1</translation>
+    </message>
+    <message>
+        <source>Record which hosts are out of service</source>
+        <translation>Festhalten, welche Hosts außer Betrieb sind</translation>
+    </message>
+    <message>
+        <source>cluster %1 is paused, so Patroni would neither stop nor start PostgreSQL on %2</source>
+        <translation>Cluster %1 ist pausiert, sodass Patroni PostgreSQL auf %2 weder stoppen noch starten würde</translation>
+    </message>
+    <message>
+        <source>Resume automatic failover first.</source>
+        <translation>Setzen Sie zuerst das automatische Failover fort.</translation>
+    </message>
+    <message>
+        <source>The clients of load balancer %1 must connect through another one.</source>
+        <translation>Die Clients von Load-Balancer %1 müssen sich über einen anderen verbinden.</translation>
+    </message>
+    <message>
+        <source>Wait for etcd</source>
+        <translation>Auf etcd warten</translation>
+    </message>
+    <message>
+        <source>Wait for the member to catch up</source>
+        <translation>Warten, bis das Mitglied aufgeholt hat</translation>
+    </message>
+    <message>
+        <source>Reboot %1</source>
+        <translation>%1 neu starten</translation>
+    </message>
+    <message>
+        <source>Rolling reboot of %1</source>
+        <translation>Rollierender Neustart von %1</translation>
+    </message>
+    <message>
+        <source>Each host is rebooted after the previous one has caught up. The rolling reboot stops at the first failure.</source>
+        <translation>Jeder Host wird neu gestartet, nachdem der vorige aufgeholt hat. Der rollierende Neustart endet beim ersten Fehler.</translation>
+    </message>
+    <message>
+        <source>the whole host</source>
+        <translation>den ganzen Host</translation>
+    </message>
+    <message>
+        <source>To continue with the remaining hosts, run %1.</source>
+        <translation>Führen Sie %1 aus, um mit den übrigen Hosts fortzufahren.</translation>
+    </message>
+    <message>
+        <source>rebooted %1</source>
+        <translation>%1 neu gestartet</translation>
+    </message>
+    <message>
+        <source>another host does not answer</source>
+        <translation>ein anderer Host antwortet nicht</translation>
+    </message>
+    <message>
+        <source>the cluster is paused, or has no leader or no quorum</source>
+        <translation>der Cluster ist pausiert oder hat keinen Leader oder kein Quorum</translation>
+    </message>
+    <message>
+        <source>this computer lacks some of the secrets</source>
+        <translation>diesem Computer fehlen einige Secrets</translation>
+    </message>
+    <message>
+        <source>the project differs from the last complete deployment</source>
+        <translation>das Projekt weicht von der letzten vollständigen Bereitstellung ab</translation>
+    </message>
+    <message>
+        <source>you have chosen to only start the services</source>
+        <translation>Sie haben gewählt, nur die Dienste zu starten</translation>
+    </message>
+    <message>
+        <source>the deployment requires a confirmation</source>
+        <translation>die Bereitstellung erfordert eine Bestätigung</translation>
+    </message>
+    <message>
+        <source>remove %1 and the drop-ins</source>
+        <translation>%1 und die Drop-ins entfernen</translation>
+    </message>
+    <message>
+        <source>remove %1 and the drop-ins; systemctl start %2</source>
+        <translation>%1 und die Drop-ins entfernen; systemctl start %2</translation>
+    </message>
+    <message>
+        <source>Let the services start</source>
+        <translation>Start der Dienste zulassen</translation>
+    </message>
+    <message>
+        <source>does not deploy what %1 has missed: %2</source>
+        <translation>stellt nicht bereit, was %1 verpasst hat: %2</translation>
+    </message>
+    <message>
+        <source>Wait until the host serves</source>
+        <translation>Warten, bis der Host in Betrieb ist</translation>
+    </message>
+    <message>
+        <source>Return %1 to service</source>
+        <translation>%1 wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>The project is deployed to %1, so that it lacks no change of the meantime.</source>
+        <translation>Das Projekt wird auf %1 bereitgestellt, damit ihm keine zwischenzeitliche Änderung fehlt.</translation>
+    </message>
+    <message>
+        <source>Its services start, and Howdah waits until they have caught up. The leader and the virtual IP address do not move back.</source>
+        <translation>Seine Dienste starten, und Howdah wartet, bis sie aufgeholt haben. Der Leader und die virtuelle IP-Adresse wechseln nicht zurück.</translation>
+    </message>
+    <message>
+        <source>This operation %1.</source>
+        <translation>Dieser Vorgang %1.</translation>
+    </message>
+    <message>
+        <source>%1 is no longer out of service; %2 shows what it lacks.</source>
+        <translation>%1 ist nicht mehr außer Betrieb; %2 zeigt, was ihm fehlt.</translation>
+    </message>
+    <message>
+        <source>create %1, and a drop-in with ConditionPathExists for %2</source>
+        <translation>%1 und ein Drop-in mit ConditionPathExists für %2 anlegen</translation>
+    </message>
+    <message>
+        <source>Keep the services from starting</source>
+        <translation>Start der Dienste verhindern</translation>
+    </message>
+    <message>
+        <source>Stop %1</source>
+        <translation>%1 stoppen</translation>
+    </message>
+    <message>
+        <source>Take %1 out of service</source>
+        <translation>%1 außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>These services stay stopped, also after a reboot, until you return the host: %1.</source>
+        <translation>Diese Dienste bleiben auch nach einem Neustart gestoppt, bis Sie den Host wieder in Betrieb nehmen: %1.</translation>
+    </message>
+    <message>
+        <source>Without a WAL archive, %1 must be reinitialized if it stays away for long.</source>
+        <translation>Ohne WAL-Archiv muss %1 neu initialisiert werden, wenn er lange fehlt.</translation>
+    </message>
+    <message>
+        <source>Stop the other services</source>
+        <translation>Die übrigen Dienste stoppen</translation>
+    </message>
+    <message>
+        <source>Take the host out again to continue, or undo that with %1.</source>
+        <translation>Nehmen Sie den Host erneut außer Betrieb, um fortzufahren, oder machen Sie das mit %1 rückgängig.</translation>
+    </message>
+    <message>
+        <source>all steps ran, but %1 is still running services of the cluster</source>
+        <translation>alle Schritte liefen, aber auf %1 laufen noch Dienste des Clusters</translation>
+    </message>
+    <message>
+        <source>Check with %1.</source>
+        <translation>Prüfen Sie das mit %1.</translation>
+    </message>
+    <message>
+        <source>Return it when the work is done.</source>
+        <translation>Nehmen Sie ihn nach der Arbeit wieder in Betrieb.</translation>
+    </message>
+    <message>
+        <source>The project has changed since the recovery target (%1), and the next deployment would apply that again. To prevent it, revert the project to revision %2.</source>
+        <translation>Das Projekt hat sich seit dem Wiederherstellungsziel geändert (%1), und die nächste Bereitstellung würde das erneut anwenden. Setzen Sie das Projekt auf Revision %2 zurück, um das zu verhindern.</translation>
+    </message>
+    <message>
+        <source>its passwords or certificates would stop working</source>
+        <translation>seine Passwörter oder Zertifikate würden ungültig</translation>
+    </message>
+    <message>
+        <source>%1 also runs %2, which this answer does not cover.</source>
+        <translation>Auf %1 läuft auch %2, wofür diese Antwort nicht gilt.</translation>
+    </message>
+    <message>
+        <source>it has been reinstalled</source>
+        <translation>er wurde neu installiert</translation>
+    </message>
+    <message>
+        <source>Deploy as soon as you can.</source>
+        <translation>Stellen Sie so bald wie möglich bereit.</translation>
+    </message>
+    <message>
+        <source>nothing to do: %1 is not out of service</source>
+        <translation>nichts zu tun: %1 ist nicht außer Betrieb</translation>
+    </message>
+    <message>
+        <source>returned %1 to service</source>
+        <translation>wieder in Betrieb: %1</translation>
+    </message>
+    <message>
+        <source>Deployments skip %1 meanwhile. Updates, upgrades and rotations are refused.</source>
+        <translation>Bereitstellungen überspringen %1 währenddessen. Updates, Upgrades und Rotationen werden abgelehnt.</translation>
+    </message>
+    <message>
+        <source>took %1 out of service</source>
+        <translation>außer Betrieb: %1</translation>
     </message>
 </context>
 <context>
@@ -32210,6 +32742,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Add standby site…</source>
         <translation>Standby-Standort hinzufügen…</translation>
     </message>
+    <message>
+        <source>patch, maintenance, drain, may this host go down</source>
+        <translation>Patch, Wartung, leeren, darf dieser Host herunterfahren</translation>
+    </message>
+    <message>
+        <source>restart hosts, new kernel</source>
+        <translation>Hosts neu starten, neuer Kernel</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::MainWindow</name>
@@ -32910,6 +33450,30 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Acknowledge lost transactions</source>
         <translation>Verlorene Transaktionen bestätigen</translation>
+    </message>
+    <message>
+        <source>Take o&amp;ut of service…</source>
+        <translation>A&amp;ußer Betrieb nehmen…</translation>
+    </message>
+    <message>
+        <source>Rolling re&amp;boot…</source>
+        <translation>Hosts na&amp;cheinander neu starten…</translation>
+    </message>
+    <message>
+        <source>Return %1 to service</source>
+        <translation>%1 wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Take %1 out of service</source>
+        <translation>%1 außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Reboot some or all hosts, one at a time</source>
+        <translation>Einige oder alle Hosts nacheinander neu starten</translation>
+    </message>
+    <message>
+        <source>Ret&amp;urn to service…</source>
+        <translation>Z&amp;urück in Betrieb nehmen…</translation>
     </message>
 </context>
 <context>
@@ -35738,16 +36302,16 @@ Nicht enthalten: %3.</translation>
         <translation>Zweck von %1</translation>
     </message>
     <message>
-        <source>The data of a deployed cluster cannot be moved.</source>
-        <translation>Die Daten eines bereitgestellten Clusters können nicht verschoben werden.</translation>
-    </message>
-    <message>
         <source>Change the purpose of a mount point</source>
         <translation>Zweck eines Einhängepunkts ändern</translation>
     </message>
     <message>
         <source>Rename a tablespace</source>
         <translation>Tablespace umbenennen</translation>
+    </message>
+    <message>
+        <source>The purpose is fixed. To move a member to another disk, choose its device.</source>
+        <translation>Der Zweck steht fest. Um ein Mitglied auf eine andere Festplatte zu verschieben, wählen Sie deren Gerät.</translation>
     </message>
 </context>
 <context>
@@ -35856,6 +36420,25 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Site %1</source>
         <translation>Standort %1</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::RebootDialog</name>
+    <message>
+        <source>Rolling reboot</source>
+        <translation>Rollierender Neustart der Hosts</translation>
+    </message>
+    <message>
+        <source>&amp;Reboot</source>
+        <translation>&amp;Neu starten</translation>
+    </message>
+    <message>
+        <source>Reboots one host at a time, after moving the leader and the clients away from it.</source>
+        <translation>Startet einen Host nach dem anderen neu, nachdem der Leader und die Clients von ihm verlegt wurden.</translation>
+    </message>
+    <message>
+        <source>Select a host</source>
+        <translation>Wählen Sie einen Host</translation>
     </message>
 </context>
 <context>
@@ -36467,6 +37050,10 @@ Nicht enthalten: %3.</translation>
         <source>Restart</source>
         <translation>Neustart</translation>
     </message>
+    <message>
+        <source>Restart the leader in &amp;place, instead of switching over</source>
+        <translation>Leader ohne &amp;Switchover neu starten</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::RestartFlow</name>
@@ -36845,6 +37432,25 @@ Nicht enthalten: %3.</translation>
             <numerusform>%n Prüfung bestanden</numerusform>
             <numerusform>%n Prüfungen bestanden</numerusform>
         </translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::ReturnDialog</name>
+    <message>
+        <source>Return to service</source>
+        <translation>Wieder in Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Return</source>
+        <translation>&amp;In Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Starts the services of %1, and waits until they have caught up.</source>
+        <translation>Startet die Dienste von %1 und wartet, bis sie aufgeholt haben.</translation>
+    </message>
+    <message>
+        <source>&amp;Deploy what it has missed</source>
+        <translation>&amp;Verpasstes bereitstellen</translation>
     </message>
 </context>
 <context>
@@ -38476,6 +39082,21 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>Vacuum these…</source>
         <translation>Vacuum dafür…</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::TakeOutDialog</name>
+    <message>
+        <source>Take out of service</source>
+        <translation>Außer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>&amp;Take out</source>
+        <translation>A&amp;ußer Betrieb nehmen</translation>
+    </message>
+    <message>
+        <source>Moves the leader and the clients away from %1, and keeps its services stopped until you return it.</source>
+        <translation>Verlegt den Leader und die Clients von %1 weg und hält seine Dienste gestoppt, bis Sie ihn wieder in Betrieb nehmen.</translation>
     </message>
 </context>
 <context>

@@ -1,3 +1,4 @@
+#include "core/facts/host/out_of_service.h"
 #include "core/record/change_text.h"
 #include "core/record/revert.h"
 #include "core/record/shared_project.h"
@@ -9,6 +10,10 @@
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
 {
     using namespace howdah;
+    for (const ServiceEntry &entry : parseOutOfServiceRecord(fuzz::bytes(data, size))) {
+        fuzz::require(!entry.who.contains(QChar(0x1b)));
+        fuzz::require(!recalledFacts({}, entry.facts).addresses.join(u',').contains(u' '));
+    }
     const Result<ClusterRecord> record = parseRecord(fuzz::bytes(data, size), QStringLiteral("prod"));
     if (!record)
         return 0;

@@ -32,6 +32,7 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
     if (facts.dataParts.empty()) {
         facts.dataParts = before->dataParts;
         facts.partialCopies = before->partialCopies;
+        facts.largestPaths = before->largestPaths;
     }
     switch (sample.look) {
     case Look::Repository: return facts;

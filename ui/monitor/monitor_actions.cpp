@@ -17,6 +17,7 @@
 #include "ui/monitor/history/report_window.h"
 #include "ui/monitor/history/support_bundle_dialog.h"
 #include "ui/monitor/inspector/ssh_terminal.h"
+#include "ui/monitor/maintenance/host_dialogs.h"
 #include "ui/monitor/migration/migration_dialog.h"
 #include "ui/monitor/operations/config_dialog.h"
 #include "ui/monitor/operations/drift_dialog.h"
@@ -114,6 +115,14 @@ MonitorActions::MonitorActions(Workspace &workspace, QWidget *window)
                         [this] { open(new ReinitializeDialog(workspace_, member_, window_)); });
     services = make(QStringLiteral("configure"), tr("Start or stop ser&vices…"),
                     [this] { open(new ServiceDialog(workspace_, member_, window_)); });
+    takeOut = make(QStringLiteral("media-playback-pause"), tr("Take o&ut of service…"), [this] {
+        if (workspace_.monitor.status().isOutOfService(member_))
+            openAndPlan(new ReturnDialog(workspace_, member_, window_));
+        else
+            openAndPlan(new TakeOutDialog(workspace_, member_, window_));
+    });
+    reboot = make(QStringLiteral("system-reboot"), tr("Rolling re&boot…"),
+                  [this] { openAndPlan(new RebootDialog(workspace_, {}, window_)); });
     backUp =
         make(QStringLiteral("backup"), tr("&Back up now…"), [this] { open(new BackupDialog(workspace_, window_)); });
     restorePoint = make(QStringLiteral("backup"), tr("&Create restore point…"),
@@ -225,6 +234,7 @@ void MonitorActions::update()
 {
     updateCluster();
     updateMember();
+    updateHost();
     updateBackups();
 }
 
@@ -330,6 +340,29 @@ void MonitorActions::updateMember()
     activity->setToolTip(database ? tr("Show sessions, running queries and blocking locks") : none.refused->what);
 }
 
+void MonitorActions::updateHost()
+{
+    const Project &project = workspace_.monitor.project();
+    const bool isOut = workspace_.monitor.status().isOutOfService(member_);
+    OperationForecast change{
+        isOut ? tr("Return %1 to service").arg(member_) : tr("Take %1 out of service").arg(member_), {}};
+    change.refused = refusalOfForeign(project);
+    OperationForecast rolling{tr("Reboot some or all hosts, one at a time"), {}};
+    rolling.refused = change.refused;
+    if (project.findHost(member_) == nullptr)
+        change.refused = Error{ErrorKind::Blocked, tr("Select a host first"), {}, {}};
+    judge(takeOut, change);
+    takeOut->setText(isOut ? tr("Ret&urn to service…") : tr("Take o&ut of service…"));
+    takeOut->setIcon(icon(isOut ? QStringLiteral("media-playback-start") : QStringLiteral("media-playback-pause")));
+    judge(reboot, rolling);
+}
+
+void MonitorActions::openAndPlan(WorkflowDialog *dialog)
+{
+    open(dialog);
+    dialog->replan();
+}
+
 void MonitorActions::updateBackups()
 {
     const Project &project = workspace_.monitor.project();
@@ -364,6 +397,8 @@ void MonitorActions::trigger(QAction *action, const QString &subject)
 {
     if (action == releaseSlot && action->isEnabled())
         ask(ReleaseSlots{subject.isEmpty() ? QStringList() : QStringList{subject}});
+    else if (action == reboot && action->isEnabled())
+        openAndPlan(new RebootDialog(workspace_, subject.split(u' ', Qt::SkipEmptyParts), window_));
     else if (action == failover && !subject.isEmpty())
         failOverTo(subject);
     else

@@ -13,6 +13,8 @@ class QToolBar;
 
 namespace howdah::ui {
 
+class WorkflowDialog;
+
 /// What can be asked of the cluster and of the selected member: an action each, off with the reason in its tooltip. Menus and the toolbar
 /// show the same ones; every action that changes something there has the property "changesHosts".
 class MonitorActions final : public QObject {
@@ -37,6 +39,8 @@ public:
     QAction *reload;
     QAction *reinitialize;
     QAction *services;
+    QAction *takeOut; ///< or return, by what the selected host is
+    QAction *reboot;
     QAction *files;
     QAction *activity; ///< of the selected member's sessions
     QAction *recover;
@@ -102,6 +106,8 @@ private:
     void judge(QAction *action, const OperationForecast &seen) const;
     void open(QDialog *dialog);
     void ask(const Operation &operation);
+    void openAndPlan(WorkflowDialog *dialog);
+    void updateHost();
     void pauseFailover();
     void upgradeCluster();
     void migrateDatabases();

@@ -296,8 +296,8 @@ void MonitorPage::showMenu(const QPoint &globalPlace)
     select(QString(selected_));
     auto *menu = new QMenu(this);
     menu->setAttribute(Qt::WA_DeleteOnClose);
-    menu->addActions(
-        {actions_->restart, actions_->cancelRestart, actions_->reload, actions_->reinitialize, actions_->services});
+    menu->addActions({actions_->restart, actions_->cancelRestart, actions_->reload, actions_->reinitialize,
+                      actions_->services, actions_->takeOut});
     menu->addSeparator();
     menu->addActions({actions_->activity, actions_->logs, actions_->files, actions_->copyFacts});
     menu->addActions({actions_->terminal, actions_->psql});

@@ -88,7 +88,11 @@ void HistoryDialog::setHistory(const Result<DeploymentHistory> &history)
         for (const Revision &revision : history->record.revisions)
             addRevision(revision);
         table_->expandAll();
-        table_->setCurrentItem(table_->topLevelItem(1));
+        const std::vector<Revision> &revisions = history->record.revisions;
+        const auto preferred = std::find_if(revisions.rbegin(), revisions.rend(),
+                                            [&](const Revision &one) { return one.number == preferred_; });
+        table_->setCurrentItem(
+            table_->topLevelItem(preferred == revisions.rend() ? 1 : static_cast<int>(preferred - revisions.rbegin())));
         status_->setText(
             history->failures.isEmpty()
                 ? tr("Select the revision to return to. You see a preview before anything changes.")

@@ -20,6 +20,8 @@ class HistoryDialog final : public QDialog {
 public:
     explicit HistoryDialog(Workspace &workspace, QWidget *parent = nullptr);
 
+    /// The revision that is selected once the record is read; 0 = the one before the latest.
+    void prefer(int revision) { preferred_ = revision; }
     /// Reads the record in the background.
     void reload();
     void setHistory(const Result<DeploymentHistory> &history);
@@ -38,6 +40,7 @@ private:
 
     Workspace &workspace_;
     std::optional<DeploymentHistory> history_;
+    int preferred_ = 0;
     QLabel *status_;
     QTreeWidget *table_;
     InlineQuestion *problem_;

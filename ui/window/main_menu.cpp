@@ -263,7 +263,9 @@ void MainMenu::fillOperations(Workspace &workspace, MonitorActions &actions)
     QMenu *member = addProjectMenu(tr("&Member"));
     member->addActions({withKeywords(actions.restart, tr("rolling restart of PostgreSQL")), actions.cancelRestart,
                         actions.reload, withKeywords(actions.reinitialize, tr("rebuild or resynchronize a replica")),
-                        actions.services, actions.drift});
+                        actions.services,
+                        withKeywords(actions.takeOut, tr("patch, maintenance, drain, may this host go down")),
+                        withKeywords(actions.reboot, tr("restart hosts, new kernel")), actions.drift});
     member->addSeparator();
     member->addActions({actions.files, actions.terminal, actions.psql});
 

@@ -85,7 +85,7 @@ private:
     void makeClusterPages();
     void applyChanges(std::optional<int> undoIndex);
     [[nodiscard]] ApplyDialog &makeApplyDialog(bool isReviewed = false);
-    void showHistory();
+    void showHistory(int revision = 0);
     void deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart);
     [[nodiscard]] bool showsClusterPage() const; ///< Databases or Parameters
     void connectRuns();

@@ -67,7 +67,7 @@ void MainWindow::makeClusterPages()
     connect(changes_, &ChangesBar::applyRequested, this, [this] { applyChanges(std::nullopt); });
 
     connect(changes_, &ChangesBar::refused, notices_, &NoticeArea::showError);
-    connect(menu_, &MainMenu::historyChosen, this, &MainWindow::showHistory);
+    connect(menu_, &MainMenu::historyChosen, this, [this] { showHistory(); });
 
     connect(restart_, &RestartFlow::dialogRequested, &actions, &MonitorActions::restartAll);
     connect(restart_, &RestartFlow::refused, notices_, &NoticeArea::showError);
@@ -99,7 +99,7 @@ ApplyDialog &MainWindow::makeApplyDialog(bool isReviewed)
     return *dialog;
 }
 
-void MainWindow::showHistory()
+void MainWindow::showHistory(int revision)
 {
     auto *history = new HistoryDialog(*workspace_, centralWidget());
     connect(history, &HistoryDialog::revertChosen, this, [this](const Revert &revert) {
@@ -108,6 +108,7 @@ void MainWindow::showHistory()
         dialog.open();
         dialog.replan();
     });
+    history->prefer(revision);
     history->open();
     history->reload();
 }

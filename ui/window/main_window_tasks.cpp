@@ -49,6 +49,10 @@ void MainWindow::openTask(const Task &task)
     case TaskId::Copies: return inMonitor(actions.keptCopies);
     case TaskId::Failover: return inMonitor(actions.failover);
     case TaskId::Migrate: return inMonitor(actions.migrate);
+    case TaskId::Reboot: return inMonitor(actions.reboot);
+    case TaskId::Return:
+        return inMonitor(workspace_->monitor.status().isOutOfService(task.subject) ? actions.takeOut : nullptr);
+    case TaskId::TakeOut: return inMonitor(actions.takeOut);
     case TaskId::Recover: return inMonitor(actions.recover);
     case TaskId::Reinit: return inMonitor(actions.reinitialize);
     case TaskId::ReleaseSlots: return inMonitor(actions.releaseSlot);
@@ -88,7 +92,7 @@ void MainWindow::openTask(const Task &task)
     case TaskId::Manual: return menu_->openManual(task.subject);
     case TaskId::Ping: return workspace_->monitor.lookAgain();
     case TaskId::Pull: return menu_->file().pull->trigger();
-    case TaskId::Revert: return showHistory();
+    case TaskId::Revert: return showHistory(task.subject.toInt());
     case TaskId::Deploy:
         if (showsClusterPage() && workspace_->hasServed())
             return applyChanges(std::nullopt);

@@ -149,23 +149,33 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
     if (const std::optional<int> code =
             options.revertTo ? prepareRevert(*session, *options.revertTo, saveRevert) : std::nullopt)
         return *code;
-    DeployWorkflow workflow(session->secrets(), changes);
+    auto workflow = std::make_unique<DeployWorkflow>(session->secrets(), changes);
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {
-        const int code = concludeDeployment(common, prepared, outcome, workflow.result(), QStringLiteral("deploy"));
+        const int code = concludeDeployment(common, prepared, outcome, workflow->result(), QStringLiteral("deploy"));
         if (code == Success)
-            reportProtection(*session, prepared.project, workflow.result());
-        if (workflow.result().status && !workflow.nextStep().isEmpty())
-            printText(common, workflow.nextStep());
+            reportProtection(*session, prepared.project, workflow->result());
+        if (workflow->result().status && !workflow->nextStep().isEmpty())
+            printText(common, workflow->nextStep());
         if (code == Success && !afterRotation->isEmpty())
             printText(common, *afterRotation);
         return code;
     };
-    return runWorkflowCommand(*session, workflow,
-                              {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared); },
-                               .conclude = conclude,
-                               .secrets = WorkflowCommand::Secrets::Complete,
-                               .hasSummary = true,
-                               .afterConsent = saveRevert});
+    const auto run = [&](const std::function<Result<>()> &afterConsent) {
+        return runWorkflowCommand(
+            *session, *workflow,
+            {.preview = [&](const Prepared &prepared) { return previewDeployment(common, prepared); },
+             .conclude = conclude,
+             .secrets = WorkflowCommand::Secrets::Complete,
+             .hasSummary = true,
+             .afterConsent = afterConsent});
+    };
+    const int code = run(saveRevert);
+    // A run log that the user has named holds one run.
+    if (code != Success || !workflow->hasResizedDisks() || !common.runLog.isEmpty())
+        return code;
+    tell(QStringLiteral("Deploying again."));
+    workflow = std::make_unique<DeployWorkflow>(session->secrets());
+    return run({});
 }
 
 int runUpdate(const CommonOptions &common, const UpdateOptions &options)

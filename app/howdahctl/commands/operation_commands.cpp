@@ -146,6 +146,10 @@ void OperationCommands::addMembers()
             .text(restart, "--role", given_.role, "Rolling restart of all replicas (replica) or all members (any)")
             ->check(CLI::IsMember({"replica", "any"}))
             ->excludes(one);
+    restart
+        ->add_flag("--in-place", given_.inPlace,
+                   "With --role any: restart the leader, instead of switching over, if it has a pending restart")
+        ->needs(several);
     restart->add_flag("--pending", given_.onlyPending, "Restart only members with a pending restart");
     arguments_.text(restart, "--at", given_.at, "Schedule the operation for this time (ISO 8601 with time zone)",
                     timeKind);
@@ -158,7 +162,7 @@ void OperationCommands::addMembers()
         if (!given_.role.isEmpty())
             return run(RollingRestart{given_.role == QLatin1String("any") ? RollingRestart::Of::All
                                                                           : RollingRestart::Of::Replicas,
-                                      given_.onlyPending});
+                                      given_.onlyPending, given_.inPlace});
         if (given_.member.isEmpty())
             throw CLI::RequiredError("member or --role");
         if (given_.cancel)
@@ -239,7 +243,8 @@ void OperationCommands::addServices()
             ->check(CLI::IsMember(serviceNames()));
         if (!starts)
             arguments_.text(order, "--confirm", common_.confirm,
-                            "Cluster name, to confirm the loss of a logical replication slot", clusterKind);
+                            "Cluster name, to confirm an outage or the loss of a logical replication slot",
+                            clusterKind);
         agreeing(order);
         order->callback([this, starts] { run(ServiceOrder{given_.member, findService(given_.source)->id, starts}); });
     }

@@ -17,6 +17,7 @@ struct OperationArguments {
     QStringList settings;
     int lines = 200;
     bool onlyPending = false;
+    bool inPlace = false;
     bool follow = false;
     bool cancel = false;
     bool overwrite = false;

@@ -7,6 +7,7 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/plan/recipes/etcd/former_certificates.h"
+#include "core/workflow/deploy/deployment_switchovers.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
 #include "core/workflow/trials.h"
 
@@ -22,7 +23,7 @@ int runPlan(const CommonOptions &common, const PlanOptions &options)
     Result<PlanInputs> inputs = session->planInputs();
     if (!inputs)
         return report(inputs.error());
-    Result<Survey> found = session->ask(true);
+    Result<Survey> found = requireHostsInService(session->project(), session->ask(false));
     if (!found)
         return report(found.error());
 
@@ -31,7 +32,7 @@ int runPlan(const CommonOptions &common, const PlanOptions &options)
                                                           QDateTime::currentDateTimeUtc());
         !revoked)
         return report(revoked.error());
-    Plan wanted = plan(session->project(), found->facts, *inputs);
+    Plan wanted = plan(session->project(), found->facts, *inputs, withSwitchovers());
     tryPlan(wanted, found->transports, Redactor(inputs->secrets), session->stop());
     const PlanDetail detail = common.full ? PlanDetail::Full : options.diff ? PlanDetail::Commands : PlanDetail::Steps;
     if (common.json)

@@ -37,6 +37,14 @@ QString sourceMark(const MemberStatus &member)
                                                        : QStringLiteral("  NOT RESPONDING (last reported state)");
 }
 
+QString absenceLine(const QString &host, const QString &address, const ClusterStatus &status)
+{
+    return QStringLiteral("  %1  %2  %3\n")
+        .arg(host, -16)
+        .arg(address, -16)
+        .arg(absenceText(status.absenceOf(host)->kind));
+}
+
 QString memberLine(const MemberStatus &member)
 {
     const QString lag = member.takesWrites ? QStringLiteral("SPLIT-BRAIN: ACCEPTS WRITES")
@@ -276,7 +284,7 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
         text += siteText(*status.site) + u'\n';
     text += QStringLiteral("Members\n");
     for (const MemberStatus &member : status.members)
-        text += memberLine(member);
+        text += status.isExcused(member.name) ? absenceLine(member.name, member.address, status) : memberLine(member);
     if (status.leader.isEmpty())
         text += status.isLeaderUnknown() ? QStringLiteral("  The leader is unknown.\n")
                                          : QStringLiteral("  The cluster has no leader.\n");

@@ -6,16 +6,40 @@
 #include "core/cluster/status/restore_reserve.h"
 #include "core/project/layout/disk_layout.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace howdah {
 
 namespace {
 
-/// What fills the disk of the data without being data.
+/// The three largest. A directory gives way to its entries if one of them is at least half of it.
+QStringList largestOn(const HostFacts &facts, const Mount &mount)
+{
+    const auto parentOf = [](const QString &path) { return path.section(u'/', 0, -2); };
+    QSet<QString> opened;
+    for (const auto &[path, size] : facts.largestPaths.asKeyValueRange()) {
+        if (2 * size >= facts.largestPaths.value(parentOf(path)))
+            opened << parentOf(path);
+    }
+    QStringList paths = facts.largestPaths.keys();
+    paths.removeIf([&](const QString &path) {
+        return opened.contains(path) || !opened.contains(parentOf(path))
+               || mountOf(path, facts) != facts.mountAt(mount.target);
+    });
+    std::ranges::stable_sort(paths, std::greater(), [&](const QString &path) { return facts.largestPaths[path]; });
+    paths = paths.mid(0, 3);
+    for (QString &path : paths)
+        path = QStringLiteral("%1 (%2)").arg(path, bytesText(facts.largestPaths[path]));
+    return paths;
+}
+
 QString causeOfFilling(const HostFacts &facts, const Mount &mount)
 {
     QStringList causes;
+    if (const QStringList largest = largestOn(facts, mount); !largest.isEmpty())
+        causes << AlertText::tr("most of the space is used by %1").arg(largest.join(QStringLiteral(", ")));
     if (facts.live && facts.live->waitingToArchive.value_or(0) > 16)
         causes << AlertText::tr("%1 WAL files are waiting to be archived").arg(*facts.live->waitingToArchive);
     constexpr qint64 share = 20; // what a replica that follows needs is less than that part of a disk
@@ -32,14 +56,28 @@ QString causeOfFilling(const HostFacts &facts, const Mount &mount)
 struct Disk {
     const Mount *mount;
     QString cause;
-    QString next;
+    Advice next;
 };
+
+Advice adviceForDataDisk(const Project &project, const HostFacts &facts, const Mount &mount)
+{
+    if (project.isForeign() || project.disks.mode == DiskMode::None
+        || !project.disks.mountPoints.contains(mount.target))
+        return AlertText::tr("Free space without deleting files in pg_wal, or enlarge the disk; PostgreSQL stops when "
+                             "it is full.");
+    const QString sentence =
+        (project.disks.mode == DiskMode::FormatAndMount
+             ? AlertText::tr("Free space without deleting files in pg_wal; or enlarge the device, or choose a larger "
+                             "one in the project, and deploy.")
+             : AlertText::tr("Free space without deleting files in pg_wal; or enlarge the device, and deploy."));
+    return facts.oldCopies.isEmpty() ? byDeploying(sentence) : Advice(sentence); // the alert's own action removes those
+}
 
 /// The disks that a host cannot do without, each once.
 std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFacts &facts)
 {
     std::vector<Disk> disks;
-    const auto add = [&](const Mount *mount, const QString &cause, const QString &next) {
+    const auto add = [&](const Mount *mount, const QString &cause, const Advice &next) {
         const bool isKnown = mount == nullptr || std::any_of(disks.begin(), disks.end(), [&](const Disk &disk) {
                                  return disk.mount->target == mount->target;
                              });
@@ -48,9 +86,7 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
     };
     if (host.has(Role::Postgres)) {
         for (const Mount &mount : dataMounts(project, facts))
-            add(facts.mountAt(mount.target), causeOfFilling(facts, mount),
-                AlertText::tr("Free space without deleting files in pg_wal, or enlarge the disk; PostgreSQL stops when "
-                              "it is full."));
+            add(facts.mountAt(mount.target), causeOfFilling(facts, mount), adviceForDataDisk(project, facts, mount));
     }
     if (host.has(Role::Etcd))
         add(mountOf(etcdDataParent(project), facts), {},

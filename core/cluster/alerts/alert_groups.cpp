@@ -114,7 +114,8 @@ void describe(AlertGroup &group, const std::vector<Alert> &alerts, const Cluster
 int rankOf(const Alert &alert)
 {
     using enum AlertKind;
-    if (alert.kind == OperationRunning || alert.kind == OperationInterrupted || alert.kind == Migration)
+    if (alert.kind == OperationRunning || alert.kind == OperationInterrupted || alert.kind == Migration
+        || alert.kind == OutOfService)
         return -2;
     return isSplitBrain(alert) ? -1 : static_cast<int>(layerOf(alert));
 }

@@ -42,6 +42,7 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case SiteDetached:
     case RepositoryUnreadable: return OperationReach::Data;
     case NotDeployed:
+    case HostJoining:
     case NotInProject:
     case HostNotReached:
     case Network:
@@ -77,7 +78,7 @@ bool stepCanCause(const QStringList &interrupted, const Alert &alert, const Clus
     using enum AlertKind;
     if (alert.kind == StartFails || alert.kind == QuorumLost || interrupted.contains(noInterruptedHost))
         return false;
-    if (interrupted.contains(alert.host))
+    if (interrupted.contains(alert.host) || alert.kind == HostJoining)
         return true;
     const bool movesLeader = status.leader.isEmpty() || interrupted.contains(status.leader);
     switch (alert.kind) {
@@ -116,7 +117,7 @@ bool canCause(const ClusterOperation &operation, const Alert &alert, const Alert
         return true;
     // An operation on one member explains little beyond it, unless it restarts the leader.
     using enum AlertKind;
-    if (operation.kind == u"remove")
+    if (operation.kind == u"remove" || operation.kind == u"return")
         return alert.kind == QuorumWeak;
     const QString &leader = input.status.leader;
     return operation.kind == u"restart" && (leader.isEmpty() || leader == operation.member)
@@ -174,7 +175,8 @@ void addOperation(const AlertInput &input, std::vector<Alert> &found)
         return;
     for (Alert &alert : found) {
         alert.isExpected = canCause(*operation, alert, input);
-        const bool switchesOver = operation->kind == u"switchover" || operation->kind == u"rolling-restart";
+        const bool switchesOver =
+            QStringList{"switchover", "rolling-restart", "take-out", "reboot"}.contains(operation->kind);
         alert.isBrief = operation->isRunning && switchesOver && alert.kind == AlertKind::NoLeader
                         && alert.since.isValid() && alert.since.secsTo(input.now) < input.status.patroni.ttl;
         if (alert.isExpected)

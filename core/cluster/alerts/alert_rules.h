@@ -136,6 +136,8 @@ void addConnections(const AlertSight &sight,
                     std::vector<Alert> &found); ///< does a client get in, and for how much longer?
 void addDisks(const AlertSight &sight, std::vector<Alert> &found);
 void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< clocks, certificates, hosts not reached
+/// Replaces the alerts in `found` about hosts that are out of service, joining or leaving.
+void addAbsences(const AlertInput &input, std::vector<Alert> &found);
 /// Adds the running or unfinished operation, and replaces the advice of the alerts in `found` that it can cause.
 void addOperation(const AlertInput &input, std::vector<Alert> &found);
 /// Adds the alerts about the two sites, and removes those in `found` that do not fit this site's role.

@@ -1,6 +1,9 @@
 #include "core/cluster/alerts/alert_rules.h"
 
+#include "core/cluster/status/member_detail.h"
+#include "core/facts/host/fstab.h"
 #include "core/facts/postgres/other_servers.h"
+#include "core/project/layout/disk_layout.h"
 
 #include <algorithm>
 
@@ -35,6 +38,31 @@ void addPort(const AlertSight &sight, const MemberStatus &member, const HostFact
             byDeploying(AlertText::tr("Deploy again to disable the conflicting server; its data is kept."))));
 }
 
+void addDisksNotAtBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
+{
+    if (!facts.file(QStringLiteral("/etc/fstab")).content)
+        return;
+    std::vector<Mount> mounts = host.has(Role::Postgres) ? dataMounts(project, facts) : std::vector<Mount>();
+    if (const Mount *etcd = mountOf(etcdDataParent(project), facts);
+        etcd != nullptr && host.has(Role::Etcd) && std::ranges::count(mounts, etcd->target, &Mount::target) == 0)
+        mounts.push_back(*etcd);
+    for (const Mount &mount : mounts) {
+        const bool isManaged =
+            project.disks.mode == DiskMode::FormatAndMount && project.disks.mountPoints.contains(mount.target);
+        const bool needsEntry =
+            isManaged || (mount.needsFstab && mount.source.startsWith(u"/dev/") && mount.target != u"/");
+        if (!needsEntry || !fstabSource(mount.target, facts).isEmpty())
+            continue;
+        found.push_back(alertOn(
+            host.name, AlertKind::NotAtBoot, AlertLevel::Warning,
+            AlertText::tr("%1: %2 would not be mounted at boot.").arg(host.name, mount.target),
+            AlertText::tr("/etc/fstab has no entry for it, so the cluster’s data would be missing after a reboot"),
+            isManaged ? byDeploying(AlertText::tr("Deploy again to restore the entry."))
+                      : Advice(AlertText::tr("Add an entry for %1 to /etc/fstab.").arg(mount.source))));
+        found.back().subject = host.name + mount.target;
+    }
+}
+
 /// What runs now and would not after a power cut.
 void addBoot(const Project &project, const Host &host, const HostFacts &facts, std::vector<Alert> &found)
 {
@@ -52,6 +80,7 @@ void addBoot(const Project &project, const Host &host, const HostFacts &facts, s
                                 byDeploying(AlertText::tr("Deploy again to enable it."))));
         found.back().subject = host.name + name;
     }
+    addDisksNotAtBoot(project, host, facts, found);
 }
 
 } // namespace

@@ -113,6 +113,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addHostAlerts(sight, found);
         addSiteAlerts(sight, found);
         addStartFailures(sight, found);
+        addAbsences(input, found);
     }
     addMigration(input, found);
     addOperation(input, found);

@@ -33,6 +33,7 @@ ConditionRow conditionRow(AlertKind kind)
     case SlotMissing:
     case ReplayPaused:
     case DamagedData:
+    case DiskFilling:
     case Watchdog: return {Warn, Allow, Allow, Allow, Allow};
     case Network:
     case Archiving:
@@ -49,11 +50,12 @@ ConditionRow conditionRow(AlertKind kind)
     case OutdatedPatroni: case OutdatedCode: case MixedVersions: case BackupMissing: case BackupOverdue:
     case BackupTimer: case BackupFailed: case DatabaseMissing: case BackupFallback: case RestoreTime: case BackupDamaged: case BackupIncomplete:
     case ArchiveGap: case ArchiveTimeline: case RestoreTestFailed: case RestoreTestSkipped: case RestoreTestOverdue:
-    case RepositoryUnreadable: case DiskFilling: case RestoreSpace: case ClockSkew: case CertificateEnds: case Paused:
+    case RepositoryUnreadable: case RestoreSpace: case ClockSkew: case CertificateEnds: case Paused:
     case Balancer: case OutOfRotation: case PoolerDown: case PoolerWaiting: case PoolerPaused: case PoolerClients:
     case VirtualIpMissing: case VirtualIpDuplicate: case KeepalivedDown: case CommitsStalled: case MemberCheck:
     case ConsumerDisconnected: case ScheduledSwitchover: case SiteUnconfirmed: case SiteDetached: case SiteSwitch:
     case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag: case NoSynchronousStandby: case CommitsLost:
+    case OutOfService: case HostJoining: case HostLeaving:
     case SessionsBlocked: case StatementsFailing: case NoReaders: case SecurityUpdate: case CertificateUnrevoked:
         break;
         // clang-format on
@@ -66,6 +68,12 @@ ConditionRow conditionRow(MemberCondition condition)
     switch (condition) {
     case MemberCondition::NotStreaming:
     case MemberCondition::NotRouted: return {.candidate = Gate::Refuse};
+    case MemberCondition::LosesQuorum:
+    case MemberCondition::NoSuccessor: return {.restarted = Gate::Refuse};
+    case MemberCondition::LastReplica: return {.restarted = Gate::Warn};
+    case MemberCondition::NoRedundancy:
+    case MemberCondition::StopsWrites:
+    case MemberCondition::LastBalancer:
     case MemberCondition::LastRunning:
     case MemberCondition::SharesFailure: break;
     }
@@ -77,10 +85,12 @@ std::optional<OperationClass> operationClassOf(QStringView name)
     static const std::vector<std::pair<OperationClass, QStringList>> classes{
         {OperationClass::Switchover, {"switchover"}},
         {OperationClass::Restart, {"restart", "rolling-restart"}},
+        {OperationClass::Stop, {"stop"}},
+        {OperationClass::TakeOut, {"take-out", "reboot"}},
         {OperationClass::Maintenance, {"update", "upgrade", "drill", "site-switch"}},
         {OperationClass::Repair,
          {"deploy",       "config",        "reload",       "failover",     "recover",      "restore",
-          "rollback",     "reinit",        "start",        "stop",         "pause",        "resume",
+          "rollback",     "reinit",        "start",        "return",       "pause",        "resume",
           "remove",       "repair-access", "give-back",    "decommission", "site-promote", "site-withdraw",
           "site-release", "site-rejoin",   "migrate-abort"}},
         {OperationClass::Harmless,

@@ -21,6 +21,8 @@ enum class OperationClass {
     Harmless, ///< interrupts no member of this cluster
     Switchover,
     Restart,
+    Stop,    ///< of one service: as Restart, but never refused
+    TakeOut, ///< of a whole host: as Restart, and the host must be able to come back
     Maintenance
 };
 
@@ -30,6 +32,13 @@ enum class MemberCondition {
     NotRouted,     ///< see balancersWithoutRoute()
     LastRunning,   ///< every other member is down
     SharesFailure, ///< it has pending settings, and another member fails to start
+    // The effects of a stop.
+    LosesQuorum,  ///< because another etcd member is down
+    NoSuccessor,  ///< no other member could be the leader
+    NoRedundancy, ///< the project has no other member, or no etcd member to spare
+    StopsWrites,  ///< in strict synchronous mode
+    LastBalancer,
+    LastReplica,
 };
 
 [[nodiscard]] ConditionRow conditionRow(AlertKind kind);

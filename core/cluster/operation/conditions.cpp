@@ -3,7 +3,9 @@
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_table.h"
 #include "core/cluster/operation/operation_parts.h"
+#include "core/cluster/operation/stop_conditions.h"
 #include "core/cluster/status/member_report.h"
+#include "core/cluster/status/writers.h"
 
 #include <algorithm>
 #include <set>
@@ -19,9 +21,16 @@ bool isWorkingMember(const AlertInput &input, const QString &name)
            && hostIn(input.facts, name).live;
 }
 
+bool stopsServices(const OperationIntent &intent)
+{
+    return intent.kind == OperationClass::Stop || intent.kind == OperationClass::TakeOut;
+}
+
 /// An operation that has stopped halfway is repaired by running it again.
 bool isRepair(const OperationIntent &intent, const AlertInput &input, const std::vector<Alert> &alerts)
 {
+    if (intent.kind == OperationClass::Stop && intent.service == ServiceId::Patroni)
+        return !isWorkingMember(input, intent.member) || secondWriters(input.status).contains(intent.member);
     if (intent.kind == OperationClass::Restart)
         return !isWorkingMember(input, intent.member);
     return intent.kind == OperationClass::Maintenance && std::ranges::any_of(alerts, [](const Alert &alert) {
@@ -35,6 +44,8 @@ Gate gateOf(const ConditionRow &row, const OperationIntent &intent, const QStrin
     switch (intent.kind) {
     case OperationClass::Switchover:
         return !host.isEmpty() && host == intent.candidate ? row.candidate : row.switchover;
+    case OperationClass::Stop: return std::min(host == intent.member ? row.restarted : row.restart, Gate::Confirm);
+    case OperationClass::TakeOut:
     case OperationClass::Restart: return host == intent.member ? row.restarted : row.restart;
     case OperationClass::Maintenance: return row.maintenance;
     case OperationClass::Repair:
@@ -46,6 +57,10 @@ Gate gateOf(const ConditionRow &row, const OperationIntent &intent, const QStrin
 Gate gateOf(const Alert &alert, const OperationIntent &intent, const AlertInput &input)
 {
     const ConditionRow row = conditionRow(alert.kind);
+    if (intent.kind == OperationClass::TakeOut && alert.host == intent.member && endangersReturn(alert.kind))
+        return Gate::Confirm;
+    if (stopsServices(intent) && !stopsWorkingMember(intent, input.status))
+        return Gate::Allow;
     // Without a known leader, an operation cannot tell which member it would interrupt.
     if (alert.level == AlertLevel::Unknown && alert.kind != AlertKind::NoLeader)
         return Gate::Allow;
@@ -151,7 +166,14 @@ std::vector<Condition> conditionsFor(const OperationIntent &intent, const AlertI
                              alert.kind == AlertKind::StartFails ? alert.what + u' ' + alert.cause : alert.what,
                              alert.next});
     }
-    addMemberConditions(intent, input, found);
+    if (stopsServices(intent)) {
+        for (auto [kind, condition] : stopConditions(intent, input.status)) {
+            condition.gate = gateOf(conditionRow(kind), intent, intent.member);
+            found.push_back(condition);
+        }
+    } else {
+        addMemberConditions(intent, input, found);
+    }
     std::erase_if(found, [](const Condition &condition) { return condition.gate == Gate::Allow; });
     std::ranges::stable_sort(found, std::greater(), &Condition::gate);
     return found;

@@ -7,8 +7,9 @@ namespace howdah {
 /// One interruption of service that an operation causes.
 struct OperationIntent {
     OperationClass kind = OperationClass::Repair;
-    QString member{};    ///< that is restarted, or is the leader before a switchover
-    QString candidate{}; ///< of a switchover; "" = Patroni chooses
+    QString member{};                   ///< that is restarted, or is the leader before a switchover
+    QString candidate{};                ///< of a switchover; "" = Patroni chooses
+    std::optional<ServiceId> service{}; ///< of a stop; absent = all services of the host `member`
 };
 
 /// A condition of the cluster that matters for an operation.
@@ -18,6 +19,7 @@ struct Condition {
     QString host; ///< "" = the cluster
     QString what; ///< a sentence
     Advice next{};
+    QString downtime{}; ///< if the operation is sure to cause it: "Writes stop until pg3 is back"
 };
 
 /// Strictest first. `alerts` are those of `input`. Pure.

@@ -17,6 +17,8 @@
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
 
+#include <QSet>
+
 #include <algorithm>
 
 namespace howdah {
@@ -352,18 +354,23 @@ bool ClusterStatus::isHealthy() const
 {
     const bool allRun = std::all_of(members.begin(), members.end(), [this](const MemberStatus &member) {
         // A replica that is not in the project has its alerts. Nothing can be checked on such a leader, and unknown is not healthy.
-        if (!member.inProject)
+        if (!member.inProject || isExcused(member.name))
             return member.name != leader;
         return (member.patroniAnswers || member.name != leader) && !member.ahead && !member.cutOff
                && !member.takesWrites && !member.isStalled && member.takesClients().value_or(!member.loginFault)
                && member.state.isHealthy();
     });
     // Patroni 3.0 says running also of a replica that could not follow the last failover.
-    const bool oneTimeline = std::all_of(members.begin(), members.end(), [this](const MemberStatus &member) {
-        return !member.inProject || member.timeline == 0 || member.timeline == members.front().timeline;
-    });
-    return !leader.isEmpty() && allRun && oneTimeline && etcdHealthy == etcdVoters && etcd.alarms.isEmpty()
-           && unreachable.isEmpty();
+    QSet<int> timelines;
+    for (const MemberStatus &member : members) {
+        if (member.inProject && member.timeline != 0 && !isExcused(member.name))
+            timelines << member.timeline;
+    }
+    const auto excusedVoters = std::ranges::count_if(
+        etcd.voters, [this](const EtcdVoterStatus &voter) { return !voter.healthy && isExcused(voter.host); });
+    return !leader.isEmpty() && allRun && timelines.size() <= 1 && etcdHealthy + excusedVoters == etcdVoters
+           && (excusedVoters == 0 || etcdHealthy > 0) && etcd.alarms.isEmpty()
+           && std::ranges::all_of(unreachable, [this](const QString &host) { return isExcused(host); });
 }
 
 ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
@@ -434,6 +441,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
             member.replayBehind.reset();
         }
     }
+    status.absences = hostAbsences(project, facts, status);
     return status;
 }
 

@@ -2,6 +2,7 @@
 
 #include "core/cluster/status/balancer_status.h"
 #include "core/cluster/status/etcd_status.h"
+#include "core/cluster/status/host_absence.h"
 #include "core/cluster/status/logical_replication.h"
 #include "core/cluster/status/pending_setting.h"
 #include "core/cluster/status/service_status.h"
@@ -216,7 +217,13 @@ struct ClusterStatus {
     std::optional<SyncState> sync{};
     /// The lag that raises an alert: maximum_lag_on_failover, or the project's value while that has no limit.
     qint64 lagLimit = PatroniSettings().maximumLagOnFailover;
+    std::vector<HostAbsence> absences{};
 
+    /// Null for a host that is expected to serve.
+    [[nodiscard]] const HostAbsence *absenceOf(const QString &host) const;
+    /// Whether the host does not serve, by intention. Its faults then do not count.
+    [[nodiscard]] bool isExcused(const QString &host) const;
+    [[nodiscard]] bool isOutOfService(const QString &host) const;
     [[nodiscard]] bool isLeaderUnknown() const { return leader.isEmpty() && isListUnread; }
 
     [[nodiscard]] RepositoryStatus repository(int number) const
@@ -228,7 +235,7 @@ struct ClusterStatus {
     [[nodiscard]] ClusterStatus withOnlyRepository(int number) const;
 
     /// A leader, every member running and taking clients, none ahead, cut off or writing beside it, every voter healthy, every host answered. Alerts may
-    /// tell more: see isHealthy() in alerts.h.
+    /// tell more: see isHealthy() in alerts.h. Excused hosts are left out.
     [[nodiscard]] bool isHealthy() const;
 };
 

@@ -179,6 +179,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("restore_tests"), toJson(status.restoreTests)},
                        {QStringLiteral("restore_estimates"), restoreEstimatesJson(status)},
                        {QStringLiteral("certificates"), certificates},
+                       {QStringLiteral("absent_hosts"), toJson(status.absences)},
                        {QStringLiteral("unreachable"), QJsonArray::fromStringList(status.unreachable)}};
 }
 

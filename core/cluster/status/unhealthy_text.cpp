@@ -32,6 +32,8 @@ QString unhealthyText(const ClusterStatus &status)
     if (status.leader.isEmpty() && !status.isLeaderUnknown())
         parts << ClusterText::tr("there is no leader");
     for (const MemberStatus &member : status.members) {
+        if (status.isExcused(member.name))
+            continue;
         if (!member.inProject)
             parts << ClusterText::tr("%1 is not in the project").arg(member.name);
         else if (member.isStalled)

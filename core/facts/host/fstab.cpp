@@ -22,6 +22,16 @@ const Mount *mountOf(const QString &path, const HostFacts &facts)
     return best;
 }
 
+QString fstabSource(const QString &mountPoint, const HostFacts &facts)
+{
+    for (const QByteArray &line :
+         facts.file(QStringLiteral("/etc/fstab")).content.value_or(Secret()).reveal().split('\n')) {
+        if (QDir::cleanPath(QString::fromUtf8(fstabTarget(line).replace("\\040", " "))) == mountPoint)
+            return QString::fromUtf8(line.simplified()).section(u' ', 0, 0);
+    }
+    return {};
+}
+
 bool isUnmountedAbove(const QString &mountPoint, const QString &path, const HostFacts &facts)
 {
     return mountPoint.size() > 1 && (path + QLatin1Char('/')).startsWith(mountPoint + QLatin1Char('/'))

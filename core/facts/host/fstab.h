@@ -7,6 +7,9 @@ namespace howdah {
 /// The mount point of a line of fstab; empty for comments and blank lines. Bytes, because comments may be of any encoding.
 [[nodiscard]] QByteArray fstabTarget(const QByteArray &line);
 
+/// The first field of the entry for the mount point; "" = /etc/fstab has none. The facts must include that file.
+[[nodiscard]] QString fstabSource(const QString &mountPoint, const HostFacts &facts);
+
 /// The filesystem that contains the path; null if the facts do not have it.
 [[nodiscard]] const Mount *mountOf(const QString &path, const HostFacts &facts);
 

@@ -45,6 +45,27 @@ void addInodes(const QByteArray &table, std::vector<Mount> &mounts)
     }
 }
 
+void addExtents(const QByteArray &table, std::vector<Mount> &mounts)
+{
+    for (const QByteArray &line : lines(table)) {
+        const QStringList fields = text(line).split(u' ');
+        for (Mount &mount : mounts) {
+            if (mount.target == fields.value(2))
+                mount.extent = fields[0].toUShort() * std::clamp(fields[1].toLongLong(), 0LL, 1LL << 44);
+        }
+    }
+}
+
+void addBootMounts(const QByteArray &list, std::vector<Mount> &mounts)
+{
+    const QByteArrayList entries = lines(list);
+    for (Mount &mount : mounts) {
+        const QByteArray unit = mount.target.mid(1).toUtf8().replace('-', "\\x2d").replace('/', '-');
+        mount.needsFstab =
+            !entries.contains("container") && !entries.contains("/etc/systemd/system/" + unit + ".mount");
+    }
+}
+
 void addMountPoints(const std::vector<Mount> &mounts, std::vector<BlockDevice> &devices)
 {
     for (const Mount &mount : mounts) {

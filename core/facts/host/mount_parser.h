@@ -14,4 +14,9 @@ void addInodes(const QByteArray &table, std::vector<Mount> &mounts);
 /// Adds to each device the places where it is mounted that lsblk did not name.
 void addMountPoints(const std::vector<Mount> &mounts, std::vector<BlockDevice> &devices);
 
+/// Mount::extent, from lines of a block size, a count and a mount point.
+void addExtents(const QByteArray &table, std::vector<Mount> &mounts);
+/// Mount::needsFstab, from the paths of the mount units, and the word "container".
+void addBootMounts(const QByteArray &list, std::vector<Mount> &mounts);
+
 } // namespace howdah

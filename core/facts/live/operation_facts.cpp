@@ -39,6 +39,8 @@ OperationFacts parseOperations(const Sections &sections)
         facts.deployment = DeploymentFact{last[u"finished"].toBool(), shownField(last[u"who"].toString()),
                                           utcField(last[u"when"].toString())};
     }
+    for (const QByteArray &line : lines(sections.body("deployed-names")))
+        facts.deployedNames << text(line).section(u' ', -1).section(u'"', -1);
     if (const std::optional<QByteArray> state = sections.find("upgrade-state")) {
         const QJsonDocument json = QJsonDocument::fromJson(*state);
         facts.upgrade = UpgradeFact{json[u"rollback"].toBool(), json[u"phase"].toString() == u"serving"};

@@ -2,7 +2,7 @@
 
 #include <QDateTime>
 #include <QJsonObject>
-#include <QString>
+#include <QStringList>
 
 #include <optional>
 #include <vector>
@@ -42,6 +42,7 @@ struct OperationFacts {
     std::optional<DeploymentFact> deployment;
     std::optional<UpgradeFact> upgrade;
     std::optional<QJsonObject> migration{}; ///< the lines of query_migration.sh, merged
+    QStringList deployedNames{}; ///< of the hosts in the deployment record, among other names; empty = not read
 };
 
 [[nodiscard]] OperationFacts parseOperations(const Sections &sections);

@@ -22,6 +22,8 @@ unfinished_runs() {
     if [ "$only_patroni" = 0 ] && [ -f "$state_directory/record.json" ]; then
         frame last-deployment
         grep -oE '"finished":(true|false)|"when":"[^"]*","who":"([^"\\]|\\.)*"' "$state_directory/record.json" | tail -n 2
+        frame deployed-names
+        grep -oE -- '- name: (\\")?[A-Za-z0-9_.-]+' "$state_directory/record.json"
     fi
     if [ -f "$state_directory/upgrade.json" ]; then
         frame upgrade-state

@@ -1,5 +1,6 @@
 #include "core/facts/postgres/data_parts_parser.h"
 
+#include "core/base/line_splitter.h"
 #include "core/facts/sections.h"
 
 #include <algorithm>
@@ -17,6 +18,8 @@ void parseDataParts(const QByteArray &body, HostFacts &facts)
         const qint64 size = isNumber && number >= 0 && number <= largest ? number : -1;
         if (fields[i] == "copy")
             facts.partialCopies.insert(text(fields[i + 1]), std::max<qint64>(size, 0));
+        else if (fields[i] == "large")
+            facts.largestPaths.insert(printable(text(fields[i + 1])), std::max<qint64>(size, 0));
         else
             facts.dataParts.push_back(
                 {text(fields[i]), text(fields[i + 1]), size, fields[i + 3] == "1", text(fields[i + 4])});

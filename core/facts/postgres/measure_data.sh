@@ -1,7 +1,8 @@
 # shellcheck shell=sh
 # DATA…: the parts of each data directory, and the copies that a restore has left unfinished. It changes nothing.
-# A record has five entries: the link ("" for the directory itself, "copy" for a copy), the path, bytes, whether it has reflinks, the obstacle.
+# A record has five entries: the link ("" for the directory itself, "copy" for a copy, "large" for what fills a disk), the path, bytes, whether it has reflinks, the obstacle.
 . core/tools/scripts/data_layout.sh
+. core/tools/scripts/is_number.sh
 
 bytes_in() { timeout -k 1 5 du -sxb --exclude="$1/pg_wal" "$1/" | cut -f 1; }
 
@@ -13,6 +14,17 @@ has_reflinks() {
     esac
 }
 
+# PATH: what fills its file system, once that is 70 % full, or half full with less than 10 GiB left.
+largest_paths() {
+    target=$(df -k --output=pcent,avail,target "$1" | awk 'NR == 2 && ($1 + 0 >= 70 || $1 + 0 >= 50 && $2 < 10485760) { print $3 }')
+    case " $listed " in *" $target "*) return ;; esac
+    listed="$listed $target"
+    [ -z "$target" ] || timeout -k 1 3 du -xak -d 2 "$target" | sort -rn | head -n 30 | while read -r size path; do
+        ! is_number "$size" || [ "$path" = "$target" ] || printf 'large\0%s\0%s\0\0\0' "$path" "$((size * 1024))"
+    done
+}
+
+listed=
 for data; do
     directory=$data suffix=
     [ -f "$data/PG_VERSION" ] || directory=$data.restoring suffix=.restoring
@@ -31,4 +43,5 @@ for data; do
             [ ! -d "$copy" ] || printf 'copy\0%s\0%s\0\0\0' "$copy" "$(bytes_in "$copy")"
         done
     done
+    for link in '' $(data_links "$directory"); do largest_paths "$directory/$link"; done
 done

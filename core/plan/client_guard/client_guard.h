@@ -49,9 +49,9 @@ void routeToNewLeader(Plan &plan, const StepRange &steps, const PoolerPause &pau
 /// Readers have another server to use, and at least one load balancer can drain.
 [[nodiscard]] bool drainsReplicas(const Project &project, const ClusterFacts &facts);
 /// Does nothing unless drainsReplicas(). To combine it with a pause of the same steps, drain first. A leader that is drained gets no readers after
-/// its switchover.
+/// its switchover. The drain ends when the member gets readers again, or at once if it stays down.
 void drainReplica(Plan &plan, const StepRange &steps, const QString &member, const Project &project,
-                  const ClusterFacts &facts);
+                  const ClusterFacts &facts, bool staysDown = false);
 /// Why the member is not drained, or not on every load balancer.
 [[nodiscard]] std::vector<Note> replicaDrainNotes(const QString &member, const Project &project,
                                                   const ClusterFacts &facts);

@@ -4,6 +4,7 @@
 read -r member <&3
 read -r pooler_directory <&3
 read -r pooler_port <&3
+read -r stays_down <&3 || :
 
 # Closes each server connection of the replica pooler when its transaction ends.
 reconnect_readers() {
@@ -64,7 +65,7 @@ done
 for _ in $(seq 50); do
     read_servers
     settled=DRAIN
-    if is_leader; then
+    if is_leader || [ -n "$stays_down" ]; then
         settled=DOWN
         haproxy_command "$socket" "set server replicas/$member health down"
     fi

@@ -1,6 +1,7 @@
 #include "core/plan/client_guard/guard_steps.h"
 
 #include "core/facts/host/haproxy_instance.h"
+#include "core/plan/out_of_service.h"
 #include "core/tools/host_script.h"
 
 #include <algorithm>
@@ -27,7 +28,10 @@ QString haproxyAdminSocket(const Project &project)
 GuardHosts guardHosts(const Project &project, const ClusterFacts &facts)
 {
     GuardHosts hosts;
+    const QStringList outOfService = hostsOutOfService(project, facts);
     for (const Host *host : project.withRole(Role::Haproxy)) {
+        if (outOfService.contains(host->name))
+            continue;
         const auto found = facts.constFind(host->name);
         if (found == facts.cend())
             hosts.unreachable << host->name;

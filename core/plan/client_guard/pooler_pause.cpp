@@ -1,6 +1,7 @@
 #include "core/base/amount.h"
 #include "core/base/task_table.h"
 #include "core/plan/client_guard/guard_steps.h"
+#include "core/plan/out_of_service.h"
 #include "core/plan/plan_text.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/tls_names.h"
@@ -136,7 +137,7 @@ std::vector<Note> poolerPauseNotes(const QString &leader, const Project &project
                          PlanText::tr("to keep clients connected, set pooler.mode to transaction")});
         return notes;
     }
-    const QStringList paused = balancersToPause(project, facts);
+    const QStringList paused = balancersToPause(project, facts) + hostsOutOfService(project, facts);
     QStringList others;
     for (const Host *host : project.withRole(Role::Haproxy)) {
         if (!paused.contains(host->name))

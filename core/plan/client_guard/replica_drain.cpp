@@ -16,13 +16,19 @@ bool hasOtherServerForReaders(const Project &project)
     return project.withRole(Role::Postgres).size() > (project.haproxy.readFallback ? 1U : 2U);
 }
 
-Command drainCommand(const Project &project, const QString &member, const QString &unit)
+Command drainCommand(const Project &project, const QString &member, const QString &unit, bool staysDown)
 {
     const PoolerInstance pooler = replicaPooler(project);
     const QString drain = QStringLiteral("set server replicas/%1 state drain").arg(member);
-    return Command::script(hostScript("drain_replica.sh"),
-                           {unit, QString::number(longestDrain.count()), haproxyAdminSocket(project), member,
-                            pooler.socketDirectory, QString::number(pooler.port)})
+    QStringList arguments{unit,
+                          QString::number(longestDrain.count()),
+                          haproxyAdminSocket(project),
+                          member,
+                          pooler.socketDirectory,
+                          QString::number(pooler.port)};
+    if (staysDown)
+        arguments << QStringLiteral("stays-down");
+    return Command::script(hostScript("drain_replica.sh"), arguments)
         .shownAs(hasPooler(project)
                      ? PlanText::tr("%1 in HAProxy and RECONNECT in PgBouncer, from the unit %2").arg(drain, unit)
                      : PlanText::tr("%1 in HAProxy, from the unit %2").arg(drain, unit));
@@ -36,7 +42,7 @@ bool drainsReplicas(const Project &project, const ClusterFacts &facts)
 }
 
 void drainReplica(Plan &plan, const StepRange &steps, const QString &member, const Project &project,
-                  const ClusterFacts &facts)
+                  const ClusterFacts &facts, bool staysDown)
 {
     if (!drainsReplicas(project, facts))
         return;
@@ -45,7 +51,8 @@ void drainReplica(Plan &plan, const StepRange &steps, const QString &member, con
     std::vector<Step> returning;
     for (const QString &host : guardHosts(project, facts).usable) {
         draining.push_back(guardStep(plan, host, QStringLiteral("drain-") + member,
-                                     PlanText::tr("Drain %1").arg(member), drainCommand(project, member, unit)));
+                                     PlanText::tr("Drain %1").arg(member),
+                                     drainCommand(project, member, unit, staysDown)));
         returning.push_back(
             guardStep(plan, host, QStringLiteral("undrain-") + member, PlanText::tr("Stop draining %1").arg(member),
                       releaseGuard(unit).shownAs(

@@ -9,6 +9,9 @@ namespace howdah {
 /// What a deployment must not do to a cluster that is there: give it other secrets, another port or another's repository, or forget a member.
 void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan);
 
+/// Edits that no deployment can apply to a cluster that exists.
+void refuseFixedSettings(const PlanContext &context, PlanBuilder &plan);
+
 /// No member has any data, and etcd or the repository tells that there was a cluster: a new one must not take its place.
 void refuseToReplaceLostCluster(const PlanContext &context, PlanBuilder &plan);
 
@@ -88,6 +91,6 @@ void holdBackPackagedEtcd(const PlanContext &context, const Host &host, StepBuil
 [[nodiscard]] QStringList settingsPrerequisites(const PlanContext &context);
 
 /// Drains the replicas and pauses the pooler around the steps of planRestarts().
-void protectClientsFromRestarts(const PlanContext &context, Plan &plan);
+void protectClientsFromRestarts(const PlanContext &context, Plan &plan, const PlanOptions &options);
 
 } // namespace howdah

@@ -3,6 +3,7 @@
 #include "core/base/amount.h"
 #include "core/plan/new_access/new_access.h"
 #include "core/plan/plan_builder.h"
+#include "core/plan/recipes/os/disk_move.h"
 #include "core/plan/recipes/os/disk_recipe.h"
 #include "core/plan/recipes/patroni/planned_patroni.h"
 #include "core/plan/restore/clone_recipe.h"
@@ -134,6 +135,12 @@ std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
         return disks;
     for (const Host *host : project.withRole(Role::Postgres)) {
         const HostFacts &facts = context.factsOf(*host);
+        for (const DiskMove &move : diskMoves(context, *host)) {
+            if (const BlockDevice *device = facts.device(move.to.device);
+                std::holds_alternative<Change>(move.to.checkFormat(facts)))
+                disks.push_back(
+                    {host->name, device->path, device->size, move.to.type, move.to.mountPoint, !device->isBlank()});
+        }
         for (const QString &mountPoint : project.disks.mountPoints) {
             const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
             if (const BlockDevice *device = wanted.deviceToFormat(facts))

@@ -118,7 +118,8 @@ QStringList dynamicConfigChanges(const Step &step)
 /// What a step does that neither adds nor removes a host.
 QStringList describeStep(const Step &step)
 {
-    static const QStringList itemized{QStringLiteral("databases"), QStringLiteral("own-settings")};
+    static const QStringList itemized{QStringLiteral("databases"), QStringLiteral("own-settings"),
+                                      QStringLiteral("disks")};
     const QString kind = kindOfStep(step);
     QStringList summaries;
     QStringList files;

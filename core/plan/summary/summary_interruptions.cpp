@@ -25,15 +25,18 @@ struct InterruptedHosts {
     QStringList otherServers;
     QStringList poolers;
     QStringList patroniAlone;
+    bool switchesOver = false;
 };
 
 InterruptedHosts interruptedHosts(const Plan &plan)
 {
     static const QStringList ofPostgres{QStringLiteral("patroni"), QStringLiteral("address"),
-                                        QStringLiteral("libraries"), QStringLiteral("take-over")};
+                                        QStringLiteral("libraries"), QStringLiteral("take-over"),
+                                        QStringLiteral("move-disks")};
     InterruptedHosts hosts;
     for (const Step &step : plan.steps) {
         const QString kind = kindOfStep(step);
+        hosts.switchesOver = hosts.switchesOver || kind == u"switchover" || kind == u"backup-wait";
         if (loadsLeaderLockFix(step))
             hosts.patroniAlone << step.host;
         if (kind == u"os" || kind == u"reboot")
@@ -86,7 +89,9 @@ QStringList downtimeLines(const PlanContext &context, const PlanSummary &summary
     if (nobodyLeads(context) && hosts.postgres.isEmpty())
         lines << SummaryText::tr("The cluster has no leader now, and accepts no writes until it has one");
     if (hosts.postgres.removeOne(context.leader->name))
-        lines << SummaryText::tr("Writes are interrupted while PostgreSQL restarts on the primary, %1")
+        lines << (hosts.switchesOver
+                      ? SummaryText::tr("Writes are interrupted for a few seconds by a switchover from %1")
+                      : SummaryText::tr("Writes are interrupted while PostgreSQL restarts on the primary, %1"))
                      .arg(context.leader->name);
     if (!hosts.postgres.isEmpty())
         lines << SummaryText::tr("Sessions on %1 are disconnected when PostgreSQL restarts there")

@@ -26,7 +26,8 @@ constexpr FailurePattern ofServices[] = {
      {TaskId::Status}},
 
     // Disks
-    {"disk-in-use", u"(/dev/\\S+?):? (?:is apparently in use by the system|is mounted|contains a mounted filesystem)",
+    {"disk-in-use",
+     u"(/dev/\\S+?):? (?:is apparently in use by the system|is mounted(?! on)|contains a mounted filesystem)",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is in use"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Choose another disk, or unmount it first.")},
     {"disk-has-data",
@@ -38,6 +39,10 @@ constexpr FailurePattern ofServices[] = {
     {"disk-in-use", u"(?:cannot open |unable to open |open )?(/dev/[^ :]+):? .*Device or resource busy",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "%1 is in use"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check lsblk on the host: LVM, RAID or a mount may be using the device.")},
+    {"disk-in-use", u"^howdah-error mount-busy (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not move %1: a process is writing to it"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "The member uses its old disk again. Find the process with fuser -vm, such "
+                                            "as a restore test or an open copy, stop it, and deploy again.")},
     {"disk-not-mounted", u"wrong fs type, bad option, bad superblock on (/dev/\\S+?),",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "could not mount %1: wrong file system type, bad option or bad superblock"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis",

@@ -6,6 +6,7 @@
 #include "core/facts/member/member_state.h"
 #include "core/facts/member/requirements.h"
 #include "core/plan/context.h"
+#include "core/plan/out_of_service.h"
 #include "core/plan/planner.h"
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
@@ -97,6 +98,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.directories << request.dataDirectories;
     if (host.has(Role::Postgres) || host.has(Role::Etcd))
         request.files << QStringLiteral("/etc/fstab");
+    askForOutOfService(project, request);
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");

@@ -3,6 +3,7 @@
 #include <QDateTime>
 #include <QStringList>
 
+#include <chrono>
 #include <optional>
 
 namespace howdah {
@@ -14,10 +15,15 @@ struct PlannedSilence {
     QStringList steps{}; ///< the silence lasts only while one of these runs; empty = the whole run
     /// Identifies the silence of an operation that Patroni runs later: "scheduled switchover". The run itself is not silenced.
     QString schedule{};
-    QDateTime at{}; ///< with `schedule`: when it runs; invalid = it is canceled, and its silence is removed
+    QDateTime at{};     ///< with `schedule`: when it runs; invalid = it is canceled, and its silence is removed
+    QString takenOut{}; ///< after a success, the outage of this host stays silenced for outOfServiceSilence
+    QString returned{}; ///< that silence of this host ends with the run
 
     [[nodiscard]] bool cancels() const { return !schedule.isEmpty() && !at.isValid(); }
 };
+
+/// A host that is forgotten alerts again after this.
+inline constexpr std::chrono::days outOfServiceSilence{7};
 
 /// The names of the alerts that it matches.
 [[nodiscard]] QStringList silencedAlerts(const PlannedSilence &silence);

@@ -17,27 +17,70 @@ constexpr QLatin1String silenceAuthor("Howdah");
 /// Patroni starts a scheduled operation within one HA loop of its time.
 constexpr std::chrono::seconds scheduledSilenceLength{300};
 
+constexpr QLatin1String outOfServiceComment("out of service: ");
+
+QJsonObject silenceMatcher(const char *label, const QString &value, bool isRegex = false)
+{
+    return {{"name", label}, {"value", value}, {"isRegex", isRegex}};
+}
+
 /// The silence of one run on one monitor host.
 class MonitorSilence {
 public:
     MonitorSilence(const PlannedSilence &planned, const QString &task, const Project &project)
-        : planned_(planned), comment_(planned.schedule.isEmpty() ? task : planned.schedule), cluster_(project.cluster)
+        : planned_(planned),
+          comment_(planned.schedule.isEmpty() ? task : planned.schedule),
+          cluster_(project.cluster),
+          isMember_(project.findHost(planned.takenOut) != nullptr
+                    && project.findHost(planned.takenOut)->has(Role::Postgres))
     {}
 
     Result<> update(AlertmanagerClient &client, RunSilence::Phase phase, std::chrono::seconds lifetime)
     {
         using Phase = RunSilence::Phase;
+        if (const Result<> updated = updateHost(client, phase); !updated)
+            return updated;
         if (planned_.schedule.isEmpty() && phase == Phase::Failed)
-            return expire(client, true);
+            return expire(client, comment_, true);
         if (planned_.schedule.isEmpty())
             return extend(client,
                           phase == Phase::Running ? lifetime : std::chrono::seconds(plannedAlertsLingerSeconds));
         if (phase != Phase::Succeeded)
             return {};
-        return planned_.cancels() ? expire(client, false) : extend(client, scheduledSilenceLength);
+        return planned_.cancels() ? expire(client, comment_, false) : extend(client, scheduledSilenceLength);
     }
 
 private:
+    /// For a host that is taken out of service, or returned. The loss of the last replica stays a problem.
+    Result<> updateHost(AlertmanagerClient &client, RunSilence::Phase phase) const
+    {
+        if (!planned_.returned.isEmpty() && phase != RunSilence::Phase::Running)
+            return expire(client, outOfServiceComment + planned_.returned, false);
+        if (planned_.takenOut.isEmpty() || phase != RunSilence::Phase::Succeeded)
+            return {};
+        const Result<QByteArray> firing = client.call("GET", QStringLiteral("/api/v2/alerts?silenced=false"));
+        if (!firing)
+            return fail(firing.error());
+        const QString alerts = withoutFiring(silencedAlerts({}), *firing).join(u'|');
+        std::vector<QJsonArray> selections{
+            {silenceMatcher("host", planned_.takenOut), silenceMatcher("alertname", alerts, true)}};
+        if (isMember_ && alerts.contains(u"replicas-missing"))
+            selections.push_back({silenceMatcher("alertname", QStringLiteral("replicas-missing")),
+                                  silenceMatcher("severity", QStringLiteral("warning"))});
+        for (QJsonArray &selection : selections) {
+            const QJsonObject silence{{"matchers", selection << silenceMatcher("cluster", cluster_)},
+                                      {"startsAt", client.timeIn(0)},
+                                      {"endsAt", client.timeIn(std::chrono::seconds(outOfServiceSilence).count())},
+                                      {"createdBy", silenceAuthor},
+                                      {"comment", QString(outOfServiceComment + planned_.takenOut)}};
+            if (const Result<QByteArray> answer =
+                    client.call("POST", QStringLiteral("/api/v2/silences"), QJsonDocument(silence));
+                !answer)
+                return fail(answer.error());
+        }
+        return {};
+    }
+
     /// Creates the silence, or changes its end.
     Result<> extend(AlertmanagerClient &client, std::chrono::seconds length)
     {
@@ -65,8 +108,8 @@ private:
         return {};
     }
 
-    /// Expires this silence. `withOthers`: also those that earlier runs have left active.
-    Result<> expire(AlertmanagerClient &client, bool withOthers) const
+    /// Expires the silences with this comment. `withOthers`: also those of earlier runs that are still active.
+    static Result<> expire(AlertmanagerClient &client, const QString &comment, bool withOthers)
     {
         static const QRegularExpression uuid(QStringLiteral(R"(\A[0-9a-f-]{36}\z)"));
         const Result<QByteArray> listed = client.call("GET", QStringLiteral("/api/v2/silences"));
@@ -76,9 +119,10 @@ private:
         for (const QJsonValue silence : silences) {
             const QString id = silence[QLatin1String("id")].toString();
             const QString state = silence[QLatin1String("status")][QLatin1String("state")].toString();
-            const bool isOwn = silence[QLatin1String("comment")] == comment_;
+            const bool isOwn = silence[QLatin1String("comment")] == comment;
+            const bool isOfRun = !silence[QLatin1String("comment")].toString().startsWith(outOfServiceComment);
             if (silence[QLatin1String("createdBy")] != silenceAuthor || state == u"expired"
-                || !(isOwn || (withOthers && state == u"active")) || !uuid.match(id).hasMatch())
+                || !(isOwn || (withOthers && isOfRun && state == u"active")) || !uuid.match(id).hasMatch())
                 continue;
             if (const Result<QByteArray> done = client.call("DELETE", QStringLiteral("/api/v2/silence/") + id); !done)
                 return fail(done.error());
@@ -97,19 +141,18 @@ private:
 
     [[nodiscard]] QJsonArray matchers(const QStringList &alerts) const
     {
-        const auto matcher = [](const char *label, const QString &value, bool isRegex) {
-            return QJsonObject{{"name", label}, {"value", value}, {"isRegex", isRegex}};
-        };
-        QJsonArray all{matcher("cluster", cluster_, false), matcher("alertname", alerts.join(QLatin1Char('|')), true)};
+        QJsonArray all{silenceMatcher("cluster", cluster_),
+                       silenceMatcher("alertname", alerts.join(QLatin1Char('|')), true)};
         // The empty alternative matches the alerts of the whole cluster, such as a missing replica.
         if (!planned_.replica.isEmpty())
-            all << matcher("host", QRegularExpression::escape(planned_.replica) + QLatin1Char('|'), true);
+            all << silenceMatcher("host", QRegularExpression::escape(planned_.replica) + QLatin1Char('|'), true);
         return all;
     }
 
     const PlannedSilence &planned_;
     const QString comment_;
     const QString cluster_;
+    const bool isMember_; ///< PlannedSilence::takenOut is one
     QString id_;
 };
 
@@ -178,7 +221,7 @@ QStringList RunSilence::finish(bool succeeded)
         changed_.notify_all();
         changed_.wait_for(lock, timing_.lastCall, [this] { return working_.isEmpty(); });
         // A silence that outlasts a failure hides its alerts.
-        for (const QString &monitor : succeeded ? QStringList() : working_)
+        for (const QString &monitor : succeeded &&planned_.returned.isEmpty() ? QStringList() : working_)
             warnings_.insert(monitor, noResponseWarning(monitor));
     }
     const QStringList warnings = hasBegun ? warnings_.values() : QStringList();
@@ -235,7 +278,9 @@ void RunSilence::keep(const Host &monitor)
         const Result<> updated = update(phase);
         isEnding = updated && phase != Phase::Running;
         pause = updated ? timing_.renewal : timing_.retry;
-        wasSet = wasSet || (updated && planned_.schedule.isEmpty());
+        wasSet =
+            wasSet
+            || (updated && planned_.schedule.isEmpty() && planned_.takenOut.isEmpty() && planned_.returned.isEmpty());
         // The run may have removed this monitor. A silence that was set expires by itself.
         const bool isHarmless = updated || (wasSet && phase != Phase::Failed);
         setWarning(monitor.name, isHarmless ? QString() : updated.error().what);

@@ -38,6 +38,11 @@ Result<> ConvergingWorkflow::converged(const Snapshot &, const ClusterSession &,
     return {};
 }
 
+Plan ConvergingWorkflow::remainingPlan(const Prepared &prepared, const ClusterFacts &facts)
+{
+    return plan({prepared.project, prepared.inputs, facts, {}, prepared.when});
+}
+
 /// Patroni reports the dynamic configuration as it last read it, up to loop_wait earlier, and hosts that have just built replicas or taken
 /// a backup can be slow to answer. So a plan that is not empty, or a setting that is not in effect, gets some time.
 Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared, ClusterSession &session,
@@ -46,19 +51,17 @@ Result<ClusterFacts> ConvergingWorkflow::awaitEmptyPlan(const Prepared &prepared
     using Clock = std::chrono::steady_clock;
     const Clock::time_point nextCycle = Clock::now() + std::chrono::seconds(prepared.project.patroni.loopWait + 5);
     const Clock::time_point limit = nextCycle + std::chrono::seconds(45);
-    Prepared snapshot = prepared;
     do {
-        const Result<Survey> found = requireAllHosts(prepared.project, session.survey(surveyOptions(), stop));
+        const Result<Survey> found = requireHostsInService(prepared.project, session.survey(surveyOptions(), stop));
         if (!found)
             return fail(found.error());
-        snapshot.facts = found->facts;
-        Plan left = plan(snapshot);
-        SettingsSeen settings = settingsSeen(snapshot.facts);
+        Plan left = remainingPlan(prepared, found->facts);
+        SettingsSeen settings = settingsSeen(found->facts);
         const bool mayArrive = settings.mayStillArrive() && Clock::now() <= nextCycle;
         if ((left.isEmpty() && !mayArrive) || Clock::now() > limit) {
             result_.left = std::move(left);
             result_.settings = std::move(settings);
-            return snapshot.facts;
+            return found->facts;
         }
     } while (pauseFor(std::chrono::seconds(1), stop));
     return fail(ErrorKind::Cancelled, WorkflowText::tr("canceled while verifying the result"));
@@ -84,13 +87,15 @@ Result<> ConvergingWorkflow::verifyService(const Project &project, const Cluster
     markAsServed(project.id);
     const bool isStandby = status.site && status.site->role == SiteRole::Standby;
     Result<> served = isStandby ? verifyStandbySite(status, project, *leader, stop) : Result<>();
-    for (const Host *balancer : isStandby ? std::vector<const Host *>() : project.withRole(Role::Haproxy)) {
+    std::vector<const Host *> balancers = project.withRole(Role::Haproxy);
+    std::erase_if(balancers, [&](const Host *host) { return isStandby || status.isOutOfService(host->name); });
+    for (const Host *balancer : balancers) {
         if (const Result<Proof> proof = proveService(project, *balancer, *leader, stop))
             result_.proofs.push_back(*proof);
         else if (served)
             served = fail(proof.error());
     }
-    if (served && !isStandby && hasVirtualIp(project)) {
+    if (served && !balancers.empty() && hasVirtualIp(project)) {
         const Result<std::optional<Proof>> proof = verifyVirtualIp(project, facts, session, *leader, stop);
         if (!proof)
             return fail(proof.error());

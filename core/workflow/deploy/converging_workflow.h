@@ -27,6 +27,8 @@ public:
 protected:
     /// The facts that plan() needs.
     [[nodiscard]] virtual SurveyOptions surveyOptions() const = 0;
+    /// What the run has left undone, by the facts after it. By default, a new plan.
+    [[nodiscard]] virtual Plan remainingPlan(const Prepared &prepared, const ClusterFacts &facts);
     /// Called when the new plan is empty, while the hosts are still locked. The snapshot has the facts of that plan.
     [[nodiscard]] virtual Result<> converged(const Snapshot &snapshot, const ClusterSession &session,
                                              const std::stop_token &stop);

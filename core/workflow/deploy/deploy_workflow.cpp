@@ -1,9 +1,12 @@
 #include "core/workflow/deploy/deploy_workflow.h"
 
+#include "core/plan/out_of_service.h"
 #include "core/plan/recipes/alerting/alerting_recipe.h"
 #include "core/plan/recipes/etcd/former_certificates.h"
+#include "core/plan/recipes/os/disk_move.h"
 #include "core/plan/summary/plan_summary.h"
 #include "core/record/cluster_record.h"
+#include "core/workflow/deploy/deployment_switchovers.h"
 #include "core/workflow/deploy/disks_to_wipe.h"
 #include "core/workflow/deploy/exposed_secrets.h"
 #include "core/workflow/deploy/record_deployment.h"
@@ -22,7 +25,7 @@ WorkflowInfo DeployWorkflow::info(const Project &project) const
                                                        : WorkflowText::tr("Password rotation");
     return {QStringLiteral("deploy"),
             QStringLiteral("deploys cluster %1").arg(project.cluster),
-            WorkflowInfo::Locks::AllHosts,
+            WorkflowInfo::Locks::ReachableHosts, // survey() requires those that are in service
             true,
             false,
             title};
@@ -35,11 +38,18 @@ SurveyOptions DeployWorkflow::surveyOptions() const
 
 Result<Survey> DeployWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
 {
-    return requireAllHosts(session.project(), session.surveyWhenStable(surveyOptions(), stop));
+    return requireHostsInService(session.project(), session.surveyWhenStable(surveyOptions(), stop));
 }
 
 Result<> DeployWorkflow::decide(Snapshot &snapshot, ClusterSession &session, const std::stop_token &stop)
 {
+    // A host that returns during an outage only starts its services, so its keys and passwords must still work.
+    const bool replacesSecretsOfHosts = changes_.rotateAuthority || changes_.renewCertificates
+                                        || !std::ranges::all_of(changes_.rotate, secret_name::isClientPassword);
+    if (const QStringList out = hostsOutOfService(snapshot.project, snapshot.facts);
+        replacesSecretsOfHosts && !out.isEmpty())
+        return fail(
+            refusalOfOutOfService(out.first(), WorkflowText::tr("its passwords or certificates would stop working")));
     bool hasNotified = false;
     const auto gatherFacts = [&](const std::stop_token &token) {
         if (!std::exchange(hasNotified, true))
@@ -71,7 +81,29 @@ Result<> DeployWorkflow::confirm(const Prepared &reviewed, const Prepared &curre
 
 Plan DeployWorkflow::plan(const Snapshot &snapshot) const
 {
-    return howdah::plan(snapshot.project, snapshot.facts, snapshot.inputs);
+    return howdah::plan(snapshot.project, snapshot.facts, snapshot.inputs, withSwitchovers());
+}
+
+/// Some settings follow from the size of the disks. They must not be raised while a member is still on its smaller one.
+Plan DeployWorkflow::remainingPlan(const Prepared &prepared, const ClusterFacts &facts)
+{
+    const Project &project = prepared.project;
+    Plan left = howdah::plan(project, facts, prepared.inputs);
+    if (left.isEmpty() || prepared.plan.steps.empty())
+        return left;
+    const ClusterFacts former = withFormerDiskSizes(project, facts, prepared.facts);
+    hasResizedDisks_ = deployedParameters(project, former) != deployedParameters(project, facts);
+    return hasResizedDisks_ ? howdah::plan(project, former, prepared.inputs) : left;
+}
+
+Advice DeployWorkflow::nextStep() const
+{
+    const Advice resized =
+        hasResizedDisks_
+            ? withCommand(WorkflowText::tr("Deploy again to adapt the settings to the new size of the disks."),
+                          taskCommand(TaskId::Deploy, "PROJECT"))
+            : Advice();
+    return joinAdvice({nextStep_, exposed_, resized}, u'\n');
 }
 
 std::optional<PlannedSilence> DeployWorkflow::silence(const Snapshot &snapshot, const Plan &plan) const

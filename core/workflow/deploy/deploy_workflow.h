@@ -26,10 +26,13 @@ public:
     void announce(const Prepared &prepared, const ClusterSession &session, const std::stop_token &stop) override;
 
     /// What the user must do once the deployment has succeeded; "" = nothing.
-    [[nodiscard]] Advice nextStep() const { return joinAdvice({nextStep_, exposed_}, u'\n'); }
+    [[nodiscard]] Advice nextStep() const;
+    /// Whether that is a second deployment, because disks have changed their size.
+    [[nodiscard]] bool hasResizedDisks() const { return hasResizedDisks_; }
 
 private:
     [[nodiscard]] SurveyOptions surveyOptions() const override;
+    [[nodiscard]] Plan remainingPlan(const Prepared &prepared, const ClusterFacts &facts) override;
     [[nodiscard]] Result<> converged(const Snapshot &snapshot, const ClusterSession &session,
                                      const std::stop_token &stop) override;
 
@@ -37,6 +40,7 @@ private:
     const SecretChanges changes_;
     Advice nextStep_;
     Advice exposed_;
+    bool hasResizedDisks_ = false;
 };
 
 } // namespace howdah

@@ -1,5 +1,6 @@
 #include "core/workflow/deploy/record_deployment.h"
 
+#include "core/plan/out_of_service.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/etcd/former_certificates.h"
 #include "core/plan/recipes/patroni/managed_settings.h"
@@ -42,7 +43,10 @@ std::optional<QString> recordState(const Snapshot &snapshot, const DeployedState
     const QByteArray text = formatRecord(record);
     const QString file = recordFile(project.cluster);
     std::optional<QString> revision;
+    const QStringList outOfService = hostsOutOfService(project, snapshot.facts);
     for (const Host *member : project.withRole(Role::Postgres)) {
+        if (outOfService.contains(member->name) && !session.transports().contains(member->name))
+            continue;
         const FileFact present = snapshot.facts.value(member->name).file(file);
         const Result<> written =
             present.content == Secret(text)

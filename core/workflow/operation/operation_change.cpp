@@ -80,19 +80,18 @@ OperationRequest operationRequest(const Operation &operation, const OperationCon
     return request;
 }
 
-Plan planOperation(const Operation &operation, const OperationContext &context)
+void appendOperation(Plan &plan, const Operation &operation, const OperationContext &context)
 {
     struct Guarded {
         StepRange steps;
         QString replica;
         PoolerPause pause;
     };
-    Plan plan;
     std::vector<Guarded> guarded;
     for (const Operation &turn : handlerOf(operation)->turns(context.before)) {
         const std::shared_ptr<const OperationHandler> handler = handlerOf(turn);
         OperationRequest request = operationRequest(turn, context);
-        if (!guarded.empty())
+        if (!plan.steps.empty())
             request.change.when = leaderGuard(turn, context);
         const InterruptedClients clients =
             handler->traits().at.isValid() ? InterruptedClients() : handler->clients(context.before);
@@ -116,7 +115,22 @@ Plan planOperation(const Operation &operation, const OperationContext &context)
         pausePooler(plan, steps, pause, context.project, context.facts);
         routeToNewLeader(plan, steps, pause, context.project, context.facts);
     }
-    return plan;
+}
+
+void insertOperationBefore(Plan &plan, const QString &step, const Operation &operation, const OperationContext &context)
+{
+    const auto present = std::ssize(plan.steps);
+    const QString last = plan.steps.back().id;
+    appendOperation(plan, operation, context);
+    const auto added = plan.steps.begin() + present;
+    const auto target = std::ranges::find(plan.steps, step, &Step::id);
+    const QStringList needs = std::exchange(target->needs, {});
+    for (auto one = added; one != plan.steps.end(); ++one) {
+        if (one->needs.removeAll(last) > 0)
+            one->needs += needs;
+        target->needs << one->id;
+    }
+    std::rotate(target, added, plan.steps.end());
 }
 
 } // namespace howdah

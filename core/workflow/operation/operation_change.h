@@ -9,7 +9,10 @@ namespace howdah {
 [[nodiscard]] OperationRequest operationRequest(const Operation &operation, const OperationContext &context);
 
 /// The steps of an operation that is not refused, with those that protect clients.
-[[nodiscard]] Plan planOperation(const Operation &operation, const OperationContext &context);
+void appendOperation(Plan &plan, const Operation &operation, const OperationContext &context);
+/// The same, before a step of the plan, and after those that it needs.
+void insertOperationBefore(Plan &plan, const QString &step, const Operation &operation,
+                           const OperationContext &context);
 
 /// Refuses an operation that would stop a leader which was elected after the review.
 [[nodiscard]] std::optional<Error> interruptsNewLeader(const Operation &operation, const QString &reviewed,

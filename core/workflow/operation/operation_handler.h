@@ -1,9 +1,9 @@
 #pragma once
 
+#include "core/cluster/operation/conditions.h"
 #include "core/cluster/operation/operation.h"
 #include "core/cluster/rest_request.h"
 #include "core/plan/plan.h"
-#include "core/project/services.h"
 #include "core/workflow/alerting/planned_silence.h"
 
 #include <memory>
@@ -34,7 +34,7 @@ struct OperationTraits {
     bool canOutlastAnswer = false;   ///< the status 503 does not mean that it is refused
     bool readsBackups = false;
     bool readsRecord = false;
-    std::optional<ServiceId> stoppedService{};
+    std::optional<OperationIntent> stop{}; ///< see WorkflowInfo
 };
 
 /// Which host gets the request, and what it is.

@@ -70,7 +70,8 @@ WorkflowInfo OperationWorkflow::info(const Project &project) const
     return {.name = traits.command,
             .task = QStringLiteral("changes cluster %1 (%2)").arg(project.cluster, traits.description),
             .activity = traits.activity.isEmpty() ? traits.command : traits.activity,
-            .isUrgent = traits.isUrgent};
+            .isUrgent = traits.isUrgent,
+            .stop = traits.stop};
 }
 
 Result<Survey> OperationWorkflow::survey(ClusterSession &session, const std::stop_token &stop) const
@@ -111,7 +112,8 @@ Plan OperationWorkflow::plan(const Snapshot &snapshot) const
         if (const QString member = handlerOf(turn)->call(context.before).member; !snapshot.facts.contains(member))
             return {{}, {unreachableMember(snapshot, member)}};
     }
-    Plan plan = planOperation(operation_, context);
+    Plan plan;
+    appendOperation(plan, operation_, context);
     plan.ownLosses = seen.peril.losses;
     return plan;
 }

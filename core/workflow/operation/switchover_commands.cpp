@@ -2,6 +2,7 @@
 
 #include "core/base/task_table.h"
 #include "core/cluster/ask_server.h"
+#include "core/cluster/operation/switchover_candidates.h"
 #include "core/cluster/status/promotion_rule.h"
 #include "core/plan/context.h"
 #include "core/workflow/operation/handlers/handlers.h"
@@ -68,15 +69,21 @@ void addSwitchoverChecks(OperationRequest &request, const QString &candidate, co
     request.change.progress = switchoverProgress;
 }
 
-Change awaitSwitchoverCandidate(const Project &project)
+Change awaitSwitchoverCandidate(const Project &project, const QString &candidate)
 {
     Change change;
     change.summary = WorkflowText::tr("Check that a replica can be promoted");
     change.until =
-        Wait{WorkflowText::tr("a replica can be promoted"), 60s, [project](const WaitInput &input) {
+        Wait{WorkflowText::tr("a replica can be promoted"), 60s, [project, candidate](const WaitInput &input) {
                  const ClusterStatus status = clusterStatus(project, input.facts);
+                 QStringList others;
+                 for (const MemberStatus &member : status.members)
+                     others << member.name;
+                 others.removeAll(candidate);
                  const bool isReady =
-                     std::ranges::any_of(candidateVerdicts(status, status.leader), &CandidateVerdict::can);
+                     candidate.isEmpty()
+                         ? std::ranges::any_of(candidateVerdicts(status, status.leader), &CandidateVerdict::can)
+                         : !flawlessCandidate(status, others).isEmpty();
                  return WaitState{isReady || input.expired ? WaitState::Kind::Met : WaitState::Kind::Pending};
              }};
     return change;

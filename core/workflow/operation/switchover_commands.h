@@ -22,7 +22,7 @@ void addSwitchoverChecks(OperationRequest &request, const QString &candidate, co
 /// while Patroni refuses it.
 [[nodiscard]] OperationRequest switchoverIfLeader(const Project &project, const QString &member,
                                                   const Secret &restPassword);
-/// Waits for a replica that Patroni accepts as a candidate, so that the first request succeeds. It gives up without an error.
-[[nodiscard]] Change awaitSwitchoverCandidate(const Project &project);
+/// Waits until that replica, or else any, can be promoted, so that the first request succeeds. It gives up without an error.
+[[nodiscard]] Change awaitSwitchoverCandidate(const Project &project, const QString &candidate = {});
 
 } // namespace howdah

@@ -48,7 +48,8 @@ bool waitsForAllReplicas(const Switchover &switchover, const Project &project, c
         return false;
     // With quorum commit, every replica that streams becomes a synchronous standby by itself.
     return switchover.at.isValid()
-           || (status.patroni.quorumCommit != QuorumCommit::On && !isSynchronous(candidate->role));
+           || (status.patroni.quorumCommit != QuorumCommit::On
+               && (switchover.followsRestarts || !isSynchronous(candidate->role)));
 }
 
 void prepareSynchronousCandidate(Plan &plan, const Switchover &switchover, const Project &project,
@@ -67,7 +68,7 @@ void prepareSynchronousCandidate(Plan &plan, const Switchover &switchover, const
         change.commands.push_back(
             raiseSynchronousCount(raised, project.cluster, static_cast<int>(status.members.size()) - 1));
     }
-    if (!isScheduled && !isSynchronous(candidate->role))
+    if (!isScheduled && (switchover.followsRestarts || !isSynchronous(candidate->role)))
         change.until = synchronousStandbyWait(project, candidate->name);
     if (change.until || !change.commands.empty())
         appendStep(plan, status.leader, QStringLiteral("standbys"), change.summary).changes.push_back(change);

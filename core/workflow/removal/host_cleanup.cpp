@@ -3,6 +3,7 @@
 #include "core/cluster/status/migration_status.h"
 #include "core/facts/host/firewall_parser.h"
 #include "core/facts/host/haproxy_instance.h"
+#include "core/facts/host/out_of_service.h"
 #include "core/plan/recipes/etcd/etcd_voters.h"
 #include "core/plan/recipes/haproxy/configured_haproxy.h"
 #include "core/plan/recipes/layout/layout_recipe.h"
@@ -154,6 +155,8 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
     if (!keepsEtcd) {
         files_ << nftablesDropIn(project.cluster) << nftablesScript(project.cluster);
         state_ << etcdTlsFiles(project.cluster);
+        if (facts_.file(outOfServiceFile(project.cluster)).kind != FileKind::Absent)
+            state_ << outOfServiceMarker(project.cluster) << outOfServiceFile(project.cluster);
         // PostgreSQL does not start without it.
         if (!isMember_ && facts_.file(removalNote(project.cluster)).kind == FileKind::Absent)
             state_ << tlsAuthorityFile(project.cluster);

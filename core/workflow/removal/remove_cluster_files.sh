@@ -6,6 +6,7 @@
 #   --state    a file or directory that only Howdah uses
 #   --files    replaced by its original, or else removed; a copy is kept if it was edited, and a file of somebody else stays
 . core/resource/scripts/restore_originals.sh
+. core/workflow/host/service_holds.sh
 
 has_original() { [ -e "$originals$1" ] || [ -L "$originals$1" ]; }
 remove_file() {
@@ -23,6 +24,7 @@ remove_state() {
         /var/lib/howdah/clusters/?* | /var/lib/howdah-restore-test/?*) rm -rf --one-file-system -- "$1" ;;
         *) rm -f -- "$1" ;;
     esac
+    case $1 in */out-of-service) remove_holds "$1" ;; esac
 }
 
 own=$(printf '%s\n' "$@")

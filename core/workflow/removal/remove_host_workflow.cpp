@@ -33,7 +33,7 @@ Result<Survey> RemoveHostWorkflow::survey(ClusterSession &session, const std::st
     Result<Survey> found = session.surveyWhenStable({.request = request, .timeSync = false}, stop);
     if (found && found->failures.contains(order_.host)) // the plan decides whether it can do without the host
         session.notify(found->failures.take(order_.host).what);
-    return requireAllHosts(session.project(), std::move(found));
+    return requireHostsInService(*after, std::move(found));
 }
 
 Result<> RemoveHostWorkflow::decide(Snapshot &snapshot, ClusterSession &, const std::stop_token &)

@@ -8,6 +8,7 @@
 #include "core/workflow/outcome_details.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/point_in_time/restore_picture.h"
+#include "core/workflow/restore/point_in_time/revert_offer.h"
 #include "core/workflow/restore/recover/recovery_request.h"
 #include "core/workflow/restore/recovery_plan.h"
 #include "core/workflow/site/site_view.h"
@@ -74,6 +75,21 @@ Error withClusterState(Error error, const RecoveryStep &step, const RecoveryPict
                                  {taskCommand(TaskId::Recover)}));
     }
     return error;
+}
+
+/// Invalid if only the restore can find it out.
+QDateTime timeOfTarget(const RecoveryTarget &target, const ClusterStatus &status)
+{
+    if (target.kind == TargetKind::Time)
+        return QDateTime::fromString(target.value, Qt::ISODateWithMs);
+    for (const BackupStatus &backup : status.backups) {
+        if (target.kind == TargetKind::Backup && backup.label == target.value)
+            return QDateTime::fromSecsSinceEpoch(backup.stopped);
+        if (const auto point = std::ranges::find(backup.points, target.value, &RestorePoint::name);
+            target.kind == TargetKind::Name && point != backup.points.end())
+            return point->time;
+    }
+    return {};
 }
 
 Outcome outcomeOf(const RecoveryResult &result)
@@ -166,6 +182,9 @@ OperationForecast RecoveryWorkflow::forecast(const Snapshot &snapshot, const Pla
         addUnloggedTables(seen, clusterStatus(snapshot.project, snapshot.facts),
                           WorkflowText::tr("No backup has them; to keep them, dump them first."));
         seen.warn(standbySiteIsStopped(snapshot.project) + leaderStopDelays(snapshot.project, snapshot.facts));
+        const QDateTime target = timeOfTarget(restore_->target, clusterStatus(snapshot.project, snapshot.facts));
+        if (const Advice offer = revertOffer(snapshot.project, snapshot.facts, target); !offer.isEmpty())
+            seen.effects << withoutCommand(offer);
     }
     return seen;
 }
@@ -204,6 +223,12 @@ Outcome RecoveryWorkflow::verify(const Prepared &prepared, const RunReport &repo
     result.timeline = leaderTimeline(result.after, found->facts);
     result.systemIdentifier = leader.control.isEmpty() ? QString() : leader.control.first().systemIdentifier;
     Outcome outcome = outcomeOf(result_.emplace(std::move(result)));
+    if (restore_ && !result_->isOnlyCopy && restore_->target.kind != TargetKind::Latest) {
+        const QDateTime target = timeOfTarget(restore_->target, clusterStatus(prepared.project, prepared.facts));
+        const QDateTime reached =
+            QDateTime::fromString(result_->restored.value_or(RestoreReport()).lastCommit, Qt::ISODateWithMs);
+        addDetail(outcome, revertOffer(prepared.project, prepared.facts, target.isValid() ? target : reached));
+    }
     if (std::ranges::find(planned.steps, RecoveryAct::StopStandbySite, &RecoveryStep::act) != planned.steps.end())
         outcome.details << standbySiteIsStopped(prepared.project);
     return outcome;

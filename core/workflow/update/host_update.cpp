@@ -8,17 +8,13 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/packages/kept_libraries.h"
 #include "core/plan/recipes/patroni/await_member.h"
-#include "core/plan/recipes/patroni/configured_patroni.h"
 #include "core/plan/recipes/pooler/pooler_recipe.h"
-#include "core/plan/recipes/postgres/requirements_recipe.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/virtual_ip/configured_keepalived.h"
 #include "core/project/availability/virtual_ip.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
 #include "core/tools/host_script.h"
-#include "core/workflow/operation/switchover_commands.h"
-#include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/service_restarts.h"
 #include "core/workflow/update/update_commands.h"
@@ -26,33 +22,6 @@
 #include <algorithm>
 
 namespace howdah {
-
-namespace {
-
-/// From the member's own configuration, so that an update works without the project's secrets.
-Secret configuredRestPassword(const PlanContext &context, const Host &member)
-{
-    const YamlValue config = configuredPatroni(context, member);
-    const YamlValue *value = &config;
-    for (const char *key : {"restapi", "authentication", "password"})
-        value = value == nullptr ? nullptr : value->find(QLatin1String(key));
-    return value == nullptr ? Secret() : Secret(value->text.toUtf8());
-}
-
-std::vector<Note> slotsLeftBehind(const PlanContext &context)
-{
-    const HostFacts &leader = context.factsOf(*context.leader);
-    QStringList names = leader.live ? leader.live->logicalSlots : QStringList();
-    for (const LogicalSlot &slot : context.project.postgres.logicalSlots)
-        names.removeAll(slot.name);
-    if (names.isEmpty())
-        return {};
-    return {{PlanText::tr("leaves these logical replication slots behind on %1: %2")
-                 .arg(context.leader->name, names.join(QStringLiteral(", "))),
-             PlanText::tr("to move the slots to the new leader, add them to postgres.slots and deploy first")}};
-}
-
-} // namespace
 
 HostUpdate::HostUpdate(const PlanContext &context, const Host &host, bool system)
     : context_(context),
@@ -141,7 +110,6 @@ void HostUpdate::addTo(StepBuilder &step)
     if (restartsEtcd() && (addEtcdUnitFile(context_, host_, step) || facts_.unit(platform_.etcdUnit).needsReload))
         step.add(Act::always(PlanText::tr("Reload the systemd configuration"),
                              {Command::program({QStringLiteral("systemctl"), QStringLiteral("daemon-reload")})}));
-    addLeaving(step);
     // A run that is cut behind the packages leaves these marks, and the next one begins with the restarts.
     patroni_.expect(step, restartsPostgres());
     etcd_.expect(step, restartsEtcd());
@@ -162,71 +130,16 @@ bool HostUpdate::leavesService() const
     return restartsPostgres() && saysRunning(facts_) && !isOnlyOneWith(Role::Postgres);
 }
 
-bool HostUpdate::pausesForSwitchover() const
+Evacuation HostUpdate::evacuation() const
 {
-    return &host_ == context_.leader && leavesService() && pausesPooler(context_.project, context_.facts);
-}
-
-std::vector<Change> HostUpdate::checksBeforeLeaving() const
-{
-    std::vector<Change> checks;
-    if (restartsEtcd() && facts_.hasQuorum())
-        checks.push_back(
-            {PlanText::tr("Check that all etcd members are healthy"), {}, {awaitAllVoters(context_.project)}, {}, {}});
+    const bool stopsEtcd = restartsEtcd() && facts_.hasQuorum();
+    Evacuation result{host_, stepId(host_, "update"), leavesService(), stopsEtcd && !isOnlyOneWith(Role::Etcd),
+                      configuredRestPassword(context_, host_)};
+    if (stopsEtcd)
+        result.checks.push_back(requireAllEtcdMembers(context_.project));
     if (leavesService())
-        checks.push_back({PlanText::tr("Check that the other members are running"),
-                          {},
-                          {awaitOtherMembers(context_, host_)},
-                          {},
-                          {}});
-    return checks;
-}
-
-void HostUpdate::addSwitchoverNotes(StepBuilder &step) const
-{
-    step.note(poolerPauseNotes(host_.name, context_.project, context_.facts));
-    step.note(switchoverNotes(context_));
-    step.note(slotsLeftBehind(context_));
-}
-
-// Without its condition the request is still safe: it names the leader, and Patroni refuses it if that is another member by then.
-PoolerPause HostUpdate::addPausedSwitchover(StepBuilder &step) const
-{
-    step.interrupts(host_.name);
-    PoolerPause pause{host_.name, {}, checksBeforeLeaving()};
-    for (const Host *member : context_.project.withRole(Role::Postgres)) {
-        if (member != &host_)
-            pause.successors << member->name;
-    }
-    const OperationRequest request =
-        switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_));
-    Change switchover = request.duringPause();
-    switchover.summary = PlanText::tr("Switch over; clients of the pooler wait for a few seconds");
-    pause.preparation.push_back(awaitSwitchoverCandidate(context_.project));
-    std::ranges::copy(request.beforePause(), std::back_inserter(pause.preparation));
-    step.addChange(switchover);
-    addSwitchoverNotes(step);
-    return pause;
-}
-
-void HostUpdate::addLeaving(StepBuilder &step) const
-{
-    for (const Change &check : checksBeforeLeaving())
-        step.addChange(check);
-    if (!leavesService())
-        return;
-    const bool isPlanned = &host_ == context_.leader && !pausesForSwitchover();
-    Change switchover =
-        switchoverIfLeader(context_.project, host_.name, configuredRestPassword(context_, host_)).withoutPause();
-    switchover.summary = isPlanned ? PlanText::tr("Switch over; writes are interrupted for a few seconds")
-                                   : PlanText::tr("Switch over if this member has become the leader");
-    step.addChange(switchover);
-    if (isPlanned)
-        addSwitchoverNotes(step);
-    step.follow(PlanText::tr("Wait for the member to rejoin as a replica"),
-                awaitMember(context_, host_, MemberStart::Election, false));
-    if (&host_ == context_.leader)
-        step.addChange(compareWithFork(context_.project, host_.name, context_.facts));
+        result.checks.push_back(requireOtherMembers(context_, host_));
+    return result;
 }
 
 void HostUpdate::addPackages(StepBuilder &step) const

@@ -1,9 +1,9 @@
 #pragma once
 
-#include "core/plan/client_guard/client_guard.h"
 #include "core/plan/context.h"
 #include "core/plan/plan_builder.h"
 #include "core/plan/recipes/unread_settings.h"
+#include "core/workflow/host/evacuation.h"
 
 namespace howdah {
 
@@ -18,15 +18,13 @@ public:
     [[nodiscard]] bool wasCut() const;
     [[nodiscard]] bool restartsPostgres() const;
 
-    /// Whether the host is the leader, and its switchover is a separate step so that the pooler can be paused around it.
-    [[nodiscard]] bool pausesForSwitchover() const;
-    /// Fills that step, and returns its pause.
-    [[nodiscard]] PoolerPause addPausedSwitchover(StepBuilder &step) const;
     /// Whether the member has clients, and another member can serve them meanwhile.
     [[nodiscard]] bool leavesService() const;
 
     /// Adds nothing where the host is up to date.
     void addTo(StepBuilder &step);
+    /// For that step.
+    [[nodiscard]] Evacuation evacuation() const;
 
 private:
     [[nodiscard]] bool restartsEtcd() const;
@@ -38,9 +36,6 @@ private:
     [[nodiscard]] bool restartsAll() const { return upgradesAll() || mayReboot() || isAway(); }
     [[nodiscard]] bool isOnlyOneWith(Role role) const;
 
-    [[nodiscard]] std::vector<Change> checksBeforeLeaving() const;
-    void addSwitchoverNotes(StepBuilder &step) const;
-    void addLeaving(StepBuilder &step) const;
     void addPackages(StepBuilder &step) const;
     void addRestarts(StepBuilder &step) const;
     void addKeepalivedRestart(StepBuilder &step) const;

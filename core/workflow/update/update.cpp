@@ -6,7 +6,6 @@
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
-#include "core/workflow/operation/switchover_commands.h"
 #include "core/workflow/update/host_update.h"
 #include "core/workflow/update/newer_packages.h"
 #include "core/workflow/update/update_commands.h"
@@ -44,21 +43,6 @@ void planExtensions(const PlanContext &context, const QStringList &before, PlanB
                         PlanText::tr("update the standby site first")}});
         plan.add(std::move(step));
     }
-}
-
-struct LeavingMember {
-    QString name;
-    StepRange steps;
-    std::optional<PoolerPause> pause{}; ///< of its first step
-};
-
-void protectClients(const PlanContext &context, const LeavingMember &member, Plan &plan)
-{
-    drainReplica(plan, member.steps, member.name, context.project, context.facts);
-    if (member.name != context.leader->name)
-        addNotes(plan, member.steps.last, replicaDrainNotes(member.name, context.project, context.facts));
-    if (member.pause)
-        pausePooler(plan, {member.steps.first, member.steps.first}, *member.pause, context.project, context.facts);
 }
 
 std::vector<const Host *> inOrderOfUpdate(const PlanContext &context)
@@ -117,28 +101,12 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     QStringList before{plugins.id()};
     builder.add(std::move(plugins));
     bool anyPostgres = false;
-    std::vector<LeavingMember> leaving;
+    std::vector<Evacuation> evacuations;
     for (const Host *host : inOrderOfUpdate(*context)) {
         HostUpdate update(*context, *host, system);
         anyPostgres = anyPostgres || update.restartsPostgres();
         StepBuilder step(stepId(*host, "update"), context->factsOf(*host), PlanText::tr("Update the host"));
-        if (update.leavesService())
-            leaving.push_back({host->name, {step.id(), step.id()}});
-        if (host == context->leader && update.leavesService()) {
-            // A maintenance window that ends meanwhile keeps the next step from starting.
-            StepBuilder wait(stepId(*host, "backup-wait"), context->factsOf(*host),
-                             PlanText::tr("Wait for a running backup"));
-            wait.needs(std::exchange(before, {wait.id()}));
-            wait.addChange(awaitBackup(project));
-            builder.add(std::move(wait));
-        }
-        if (update.pausesForSwitchover()) {
-            StepBuilder switchover(stepId(*host, "switchover"), context->factsOf(*host), PlanText::tr("Switch over"));
-            switchover.needs(std::exchange(before, {switchover.id()}));
-            leaving.back().pause = update.addPausedSwitchover(switchover);
-            leaving.back().steps.first = switchover.id();
-            builder.add(std::move(switchover));
-        }
+        evacuations.push_back(update.evacuation());
         step.needs(before);
         update.addTo(step);
         if (update.restartsPostgres() && saysRunning(context->factsOf(*host)))
@@ -149,8 +117,8 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     if (!mayBeStandbySite(*context) && (anyPostgres || hasOldExtensions(*context)))
         planExtensions(*context, before, builder);
     Plan plan = builder.finish(redactor);
-    for (const LeavingMember &member : leaving)
-        protectClients(*context, member, plan);
+    for (const Evacuation &evacuation : evacuations)
+        evacuate(plan, *context, evacuation);
     return plan;
 }
 

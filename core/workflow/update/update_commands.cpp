@@ -1,6 +1,5 @@
 #include "core/workflow/update/update_commands.h"
 
-#include "core/plan/etcd_member_commands.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/tools/host_script.h"
@@ -8,13 +7,6 @@
 namespace howdah {
 
 using namespace std::chrono_literals;
-
-Command awaitAllVoters(const Project &project)
-{
-    return etcdScript(project, "await_etcd_members.sh", {})
-        .within(240s)
-        .shownAs(PlanText::tr("poll etcdctl endpoint health --cluster until all members are healthy"));
-}
 
 Command startAnew(const QString &verb, const QString &unit)
 {

@@ -7,9 +7,6 @@ namespace howdah {
 
 // What an update runs on a host besides its package manager. Each asks how things are when its time has come: that may be an hour after the plan.
 
-/// Ends when every etcd member is healthy, and fails with those that are not.
-[[nodiscard]] Command awaitAllVoters(const Project &project);
-
 /// Unless a reboot has started the unit anew since it was marked (UnreadSettings). `verb`: "restart", "reload-or-restart".
 [[nodiscard]] Command startAnew(const QString &verb, const QString &unit);
 

@@ -40,7 +40,8 @@ MOMENTARY = {"backend-crashes", "postmaster-dies", "patroni-dies"}
 NETWORK = {"cut", "split", "packet-loss"} | PORTS
 ACTIONS = """pc-pause pc-pause pc-switchover pc-restart pc-reinit pc-edit-config reload-haproxy reload-patroni
     switchover restart reinit backup deploy""".split()
-OPERATIONS = "switchover switchover restart restart-leader deploy reinit backup update advice advice advice".split()
+OPERATIONS = """switchover switchover restart restart-leader deploy reinit backup update take-out reboot
+    advice advice advice""".split()
 LIMITS = [6, 15, 20, 25, 35]  # about retry_timeout, wal_sender_timeout, ttl and the fence, and the failovers after them
 ASYNCHRONOUS_LIMITS = [
     10,

@@ -183,6 +183,13 @@ command_reset() {
     lab_boot "$@"
 }
 
+command_enlarge() {
+    [ $# -eq 3 ] || die_usage 'enlarge HOST NUMBER SIZE'
+    host_require "$1"
+    truncate -c -s ">$3" "$HOSTS/$1/disk$2.img"
+    losetup --set-capacity "$(losetup --noheadings --output NAME --associated "$HOSTS/$1/disk$2.img")"
+}
+
 command_remove() {
     [ $# -ge 1 ] || die_usage 'remove HOST...'
     local name

@@ -22,6 +22,8 @@ run_operation() {
         restart-leader) target=$primary command=(restart "$primary") ;;
         restart) target=$replica command=(restart "$replica") ;;
         reinit) target=$replica command=(reinit "$replica") ;;
+        take-out) command=(take-out "$primary") ;;
+        reboot) target=$replica command=(reboot "$replica") ;;
         backup) command=(backup --type diff) ;;
         update) command=(update) ;;
         deploy) command=(deploy) && edit "p['postgres']['parameters']['log_temp_files'] = '$((EPOCHSECONDS % 1000000))'" ;;
@@ -32,6 +34,7 @@ run_operation() {
     esac
     [[ $("$howdahctl" "${command[0]}" --help) != *--yes* ]] || command+=(--yes)
     [[ $("$howdahctl" "${command[0]}" --help) != *" -o,"* ]] || format=(-o json)
+    [[ ${command[0]} != stop ]] || format+=(--confirm "$cluster")
     before=$(member_states) start=$EPOCHREALTIME
     timeout 600 "$howdahctl" "${command[0]}" "$project" "${command[@]:1}" --secrets "$secrets" --known-hosts "$work/known_hosts" --no-input \
         "${format[@]}" >"$results/operation.json" 2>>"$results/operations.log" || exit_code=$?
@@ -41,11 +44,12 @@ run_operation() {
     say "$2: howdahctl ${command[*]} exits with $exit_code $(json 'j["error"]["code"]' <"$results/operation.json" 2>/dev/null || true)"
 }
 
-# Whoever has stopped a member on an alert's advice starts it again when the fault has ended.
+# Whoever has stopped a member on an alert's advice starts it again when the fault has ended. A host that is out of service returns.
 start_stopped_member() {
     local command
     [[ -e $results/operation ]] || return 0
     read -ra command <<<"$(json 'j["command"]' <<<"{$(<"$results/operation")}")"
+    [[ ${command[0]} != take-out ]] || ctl return "${command[1]}" --yes >>"$results/steps.log" 2>&1 || die "return has failed: $(tail -n 5 "$results/steps.log")"
     [[ ${command[0]} != stop ]] || ctl start "${command[@]:1}" >>"$results/steps.log" 2>&1 || say "start has failed: $(tail -n 2 "$results/steps.log")"
 }
 

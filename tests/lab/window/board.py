@@ -81,7 +81,7 @@ class Board:
         title = plain(dialog.name)
         self.person.press(button)
         self.await_that("the dialog closes", lambda: self.person.look((pyatspi.ROLE_DIALOG,), title) is None, 20)
-        said = self.person.await_success(seconds, (": done after ", "Done: ", "Backed up", "Scheduled", "Not confirmed"))
+        said = self.person.await_success(seconds, (": done after ", "Done: ", "Backed up", "Took ", "Returned ", "Scheduled", "Not confirmed"))
         if self.person.sees("Close the Operations panel"):
             self.person.press("Close the Operations panel")
         return said

@@ -79,7 +79,8 @@ TEST(Destruction, DevicesAreWrittenByOneResource)
                  {QStringLiteral("core/resource/scripts/format_device.sh"),
                   QStringLiteral("core/resource/scripts/finish_xfs.sh")});
     expectOnlyIn(QStringLiteral(R"(\bfinish_xfs\.sh\b)"),
-                 {QStringLiteral("core/resource/scripts/format_device.sh"),
+                 {QStringLiteral("core/plan/recipes/os/move_filesystem.sh"),
+                  QStringLiteral("core/resource/scripts/format_device.sh"),
                   QStringLiteral("core/resource/scripts/mount_filesystem.sh")});
     expectOnlyIn(QStringLiteral(R"(\b(format_device|mount_filesystem)\.sh\b)"),
                  {QStringLiteral("core/resource/mounted_filesystem.cpp")});
@@ -148,9 +149,10 @@ TEST(Destruction, NothingIsRemovedButScratchFolders)
     expectOnlyIn(QStringLiteral(R"(\brm -rf %2\.copying )"),
                  {QStringLiteral("core/plan/recipes/patroni/patroni_files.cpp")});
     // Of a copy that is under way or was cut off, before it had the name of a data directory. replica-layout also removes, in
-    // Patroni's place, the data of a member that Patroni was asked to reinitialize.
+    // Patroni's place, the data of a member that Patroni was asked to reinitialize. A disk move removes its own earlier copy.
     expectOnlyIn(words({QStringLiteral(R"(\bfind \S.* -delete\b)"), QStringLiteral(R"(\bremoveRecursively\()")}),
-                 {QStringLiteral("templates/copy-leader"), QStringLiteral("templates/replica-layout")});
+                 {QStringLiteral("templates/copy-leader"), QStringLiteral("templates/replica-layout"),
+                  QStringLiteral("core/plan/recipes/os/move_filesystem.sh")});
 }
 
 // A kept copy is a loss that the user confirms. The temporary copy of a table recovery or an upgrade belongs to that run;

@@ -257,7 +257,8 @@ std::vector<Confined> confinedLibraries()
          {QStringLiteral("core/secrets/sealed_box.cpp"), QStringLiteral("core/base/secret.cpp")}},
         {"Qt Network",
          "^(QHost|QtNetwork|QNetwork|QSsl|QTcp|QUdp|QDns)",
-         {QStringLiteral("core/project/network_address.h"), QStringLiteral("core/facts/host/host_parser.cpp")}},
+         {QStringLiteral("core/project/network_address.h"), QStringLiteral("core/facts/host/host_parser.cpp"),
+          QStringLiteral("core/facts/host/out_of_service.cpp")}},
         {"CLI11", "^CLI/", {QStringLiteral("app/howdahctl/")}},
     };
 }

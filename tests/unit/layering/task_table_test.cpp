@@ -54,7 +54,7 @@ TEST(TaskTable, NamesAreUniqueAndEachGroupIsInOnePlace)
 TEST(TaskTable, EveryWorkflowHasARowAndEveryRunTitleAWorkflow)
 {
     const QRegularExpression function(
-        R"((?s)\n(?:WorkflowInfo \w+::info|QString verbOf|QString activityOf)\(.*?\n\}\n)");
+        R"((?s)\nWorkflowInfo \w+::info\(.*?\n\}\n|OperationTraits traits\(\) const override.*?\n    \}\n)");
     const QRegularExpression word(R"re("([a-z][a-z-]*)")re");
     QStringList names;
     for (const QString &source : sourcesIn("core/workflow")) {

@@ -1,7 +1,11 @@
-// The series of the lab scenario `changes`, applied to simulated hosts. HOWDAH_SERIES sets how many.
+// The series of the lab scenario `changes`, applied to simulated hosts; HOWDAH_SERIES sets how many. And an edit of every field.
 
+#include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
 #include "core/project/file/project_schema.h"
+#include "core/project/required_secrets.h"
+#include "core/project/site/peer_site.h"
+#include "core/project/tls_names.h"
 #include "core/project/validation.h"
 #include "tests/support/local_script.h"
 #include "tests/support/source_path.h"
@@ -10,10 +14,12 @@
 
 #include <gtest/gtest.h>
 
+#include <QJsonArray>
 #include <QJsonDocument>
 #include <QProcess>
 
 #include <algorithm>
+#include <map>
 
 namespace howdah::test::generated_changes_test {
 namespace {
@@ -65,13 +71,38 @@ QMap<QString, QByteArray> stateOf(const Simulation &cluster)
     return state;
 }
 
+Result<Project> validProject(const QByteArray &text)
+{
+    Result<Project> project = parseProject(text, "generated.howdah");
+    for (const Finding &finding : project ? validate(*project) : std::vector<Finding>()) {
+        if (finding.severity == Severity::Problem)
+            return fail(ErrorKind::Blocked, finding.text);
+    }
+    return project;
+}
+
+/// With the secrets that come from another cluster.
+Simulation simulationOf(const Project &project, const ClusterFacts &facts)
+{
+    Simulation cluster(project, facts);
+    std::vector<Repository> others = peerRepositories(project);
+    if (!others.empty())
+        cluster.inputs.secrets.insert(secret_name::peerAuthority, Secret(QByteArray("certificate of their CA\n")));
+    others.push_back(sourceRepository(project));
+    for (const Repository &repository : others) {
+        for (const RequiredSecret &secret : repositorySecrets(repository, true))
+            cluster.inputs.secrets.insert(secret.name, Secret(secretMarker + secret.name));
+    }
+    return cluster;
+}
+
 /// False if the project is refused.
 bool deploy(Simulation &cluster, const QByteArray &text)
 {
-    const Result<Project> project = parseProject(text, "generated.howdah");
-    if (!project || std::ranges::count(validate(*project), Severity::Problem, &Finding::severity) > 0)
+    const Result<Project> project = validProject(text);
+    if (!project)
         return false;
-    Simulation next(*project, cluster.facts);
+    Simulation next = simulationOf(*project, cluster.facts);
     const Plan plan = next.plan();
     if (!plan.blocked.empty())
         return false;
@@ -87,7 +118,8 @@ bool deploy(Simulation &cluster, const QByteArray &text)
 Simulation newCluster(const QByteArray &text)
 {
     Simulation cluster(parseProject(text, "generated.howdah").value());
-    EXPECT_TRUE(deploy(cluster, text));
+    EXPECT_TRUE(deploy(cluster, text))
+        << textOf({{}, simulationOf(cluster.project, cluster.facts).plan().blocked}).toStdString();
     return cluster;
 }
 
@@ -119,6 +151,50 @@ TEST_P(GeneratedChanges, LeaveWhatANewClusterWouldHave)
 
 INSTANTIATE_TEST_SUITE_P(Seed, GeneratedChanges,
                          testing::Range(0, std::max(4, qEnvironmentVariableIntValue("HOWDAH_SERIES"))));
+
+/// What is wrong with the edits of one field; "" if each valid one has a step or is refused. Unless it is a choice, one is enough.
+QString faultOfEdits(const Simulation &cluster, const QJsonArray &edits, bool isChoice)
+{
+    QString fault = "has no other value";
+    for (const QJsonValue &edit : edits) {
+        const Result<Project> project = validProject(QJsonDocument(edit.toObject()).toJson());
+        if (!project && !fault.isEmpty())
+            fault = "has no valid value: " + project.error().what;
+        if (!project || formatProject(*project) == formatProject(cluster.project))
+            continue;
+        const Plan plan = simulationOf(*project, cluster.facts).plan();
+        if (plan.steps.empty() && plan.blocked.empty())
+            return "is ignored";
+        fault.clear();
+        if (!isChoice)
+            break;
+    }
+    return fault;
+}
+
+TEST(EveryField, IsAppliedOrRefusedWhenEdited)
+{
+    const QByteArray fields = runTool("every_field.py", {"/dev/stdin", sourcePath("/tests/cases/changes/first.howdah")},
+                                      QJsonDocument(projectSchema()).toJson());
+    std::map<QByteArray, Simulation> clusters;
+    QStringList faults;
+    for (const QJsonValue &one : QJsonDocument::fromJson(fields).array()) {
+        const QString field = one["field"].toString();
+        SCOPED_TRACE(field.toStdString());
+        const QByteArray before = QJsonDocument(one["before"].toObject()).toJson();
+        if (const Result<Project> valid = validProject(before); !valid) {
+            faults << field + " begins with an invalid project: " + valid.error().what;
+            continue;
+        }
+        if (!clusters.contains(before))
+            clusters.emplace(before, newCluster(before));
+        if (const QString fault = faultOfEdits(clusters.at(before), one["after"].toArray(), one["is_choice"].toBool());
+            !fault.isEmpty())
+            faults << field + ' ' + fault;
+    }
+    EXPECT_GT(clusters.size(), 10U);
+    EXPECT_EQ(faults.join('\n').toStdString(), "");
+}
 
 } // namespace
 } // namespace howdah::test::generated_changes_test

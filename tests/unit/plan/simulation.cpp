@@ -251,6 +251,8 @@ void Simulation::runProgram(const Step &step, const Command &command)
         host.files.removeIf([&](const auto &file) { return argv.contains(file.key()); });
     else if (program == QLatin1String("haproxy"))
         EXPECT_TRUE(argv.contains("-c")) << "only to check the configuration";
+    else if (program.endsWith(QLatin1String("/site-control")))
+        EXPECT_TRUE(argv.contains("check")) << "only to check the other site";
     else if (program == QLatin1String("pgbackrest"))
         pgbackrest(argv);
     else if (program.endsWith(QLatin1String("/run-backup")))

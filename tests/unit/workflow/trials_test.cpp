@@ -51,7 +51,7 @@ TEST_F(Trials, ASlowRoundTripIsOneWarning)
     answer("howdah-round-trip 31 pg1 pg2\n");
     const Prepared prepared = prepare(workflow_);
     EXPECT_TRUE(prepared.plan.blocked.empty() && prepared.plan.losses().empty());
-    const std::vector<Note> notes = prepared.plan.steps.front().notes();
+    const std::vector<Note> notes = prepared.plan.notes();
     ASSERT_EQ(notes.size(), 1U);
     EXPECT_TRUE(notes.front().what.contains("31 ms"));
 }
@@ -62,7 +62,7 @@ TEST_F(Trials, AnExistingFailureAndATrialThatCannotRunAreWarnings)
         answer(out, status);
         const Plan plan = prepare(workflow_).plan;
         EXPECT_TRUE(plan.blocked.empty() && plan.losses().empty());
-        EXPECT_EQ(plan.steps.front().notes().size(), 1U);
+        EXPECT_EQ(plan.notes().size(), 1U);
     }
 }
 

@@ -64,7 +64,8 @@ std::optional<Task> taskFor(const Alert &alert)
 {
     const AlertAction action = definitionOf(alert.kind).action;
     const std::vector<Task> tasks = tasksIn(alert.next);
-    if (alert.isExpected || tasks.empty() || (action != AlertAction::None && action != AlertAction::Logs))
+    if (alert.isExpected || tasks.empty()
+        || (action != AlertAction::None && action != AlertAction::Logs && action != AlertAction::KeptCopies))
         return std::nullopt;
     return tasks.front();
 }
@@ -89,6 +90,8 @@ std::vector<MonitorFinding> findingsOf(const ClusterPicture &picture, const Clus
         found.push_back(findingOf(group, monitor));
     // A host that hangs has no error yet: what was seen of it last is old.
     for (const MemberView &member : picture.members) {
+        if (monitor.status().isExcused(member.name))
+            continue;
         const bool isExplained = std::ranges::any_of(found, [&](const MonitorFinding &finding) {
             return finding.state == State::Problem && finding.alert.host == member.name;
         });

@@ -1,5 +1,6 @@
 #include "ui/monitor/operations/restart_dialog.h"
 
+#include "core/cluster/operation/operation_parts.h"
 #include "ui/monitor/operations/when_field.h"
 
 #include <QCheckBox>
@@ -14,6 +15,7 @@ RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidge
       which_(new QComboBox),
       when_(new WhenField(tr("Restart time"))),
       onlyPending_(new QCheckBox(tr("&Only if a restart is pending at that time"))),
+      inPlace_(new QCheckBox(tr("Restart the leader in &place, instead of switching over"))),
       anyway_(new QCheckBox(tr("Restart the &leader first, although that stops the replicas")))
 {
     which_->addItems(
@@ -21,6 +23,8 @@ RestartDialog::RestartDialog(Workspace &workspace, const QString &member, QWidge
     inputs()->addRow(tr("&What to restart"), which_);
     inputs()->addRow(when_);
     inputs()->addRow(onlyPending_);
+    inputs()->addRow(inPlace_);
+    connect(inPlace_, &QCheckBox::toggled, this, &RestartDialog::update);
     addConfirmation(anyway_);
     QStringList pending;
     for (const MemberStatus &one : workspace.monitor.status().members) {
@@ -42,9 +46,12 @@ void RestartDialog::update()
 {
     const int which = which_->currentIndex();
     inputs()->setRowVisible(when_, which == 0);
+    const ClusterStatus &status = workspace().monitor.status();
+    const MemberStatus *leader = memberOf(status, status.leader);
+    inputs()->setRowVisible(inPlace_, which == 2 && leader != nullptr && leader->pendingRestart);
     if (which > 0) {
         const auto of = which == 1 ? RollingRestart::Of::Replicas : RollingRestart::Of::All;
-        setOperation(RollingRestart{of, onlyPending_->isChecked()}, tr("&Restart"));
+        setOperation(RollingRestart{of, onlyPending_->isChecked(), inPlace_->isChecked()}, tr("&Restart"));
         return;
     }
     setOperation(Restart{member_, onlyPending_->isChecked(), when_->time()},

@@ -25,6 +25,7 @@ private:
     QComboBox *which_;
     WhenField *when_;
     QCheckBox *onlyPending_;
+    QCheckBox *inPlace_;
     QCheckBox *anyway_;
 };
 

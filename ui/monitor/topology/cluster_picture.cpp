@@ -205,6 +205,32 @@ void showUndeployed(ClusterPicture &picture)
     picture.etcd.meaning.clear();
 }
 
+/// A host that is not expected to serve has not failed.
+void showAbsences(ClusterPicture &picture, const ClusterStatus &status)
+{
+    const auto wordsFor = [&](const QString &host) {
+        return status.isExcused(host) ? absenceText(status.absenceOf(host)->kind) : QString();
+    };
+    for (MemberView &member : picture.members) {
+        if (wordsFor(member.name).isEmpty() || member.takesWrites)
+            continue;
+        member.state = State::Waiting;
+        member.stateText = wordsFor(member.name);
+        member.reason.clear();
+        member.outOfRotation.clear();
+    }
+    for (BalancerView &balancer : picture.balancers) {
+        if (!wordsFor(balancer.name).isEmpty()) {
+            balancer.state = State::Waiting;
+            balancer.stateText = wordsFor(balancer.name);
+        }
+    }
+    for (EtcdVoter &voter : picture.etcd.voters) {
+        if (!wordsFor(voter.name).isEmpty() && voter.state != State::Ok)
+            voter = {voter.name, State::Waiting, wordsFor(voter.name)};
+    }
+}
+
 QString headlineOf(const ClusterPicture &picture, qint64 now)
 {
     if (std::ranges::any_of(picture.members, &MemberView::takesWrites))
@@ -302,6 +328,7 @@ ClusterPicture pictureOf(const ClusterMonitor &monitor, qint64 now)
     picture.etcd = etcdOf(monitor, now);
     if (picture.undeployed)
         showUndeployed(picture);
+    showAbsences(picture, status);
     picture.repository = repositoryOf(monitor, now);
     picture.otherSite = otherSiteOf(monitor);
     const MemberView *leader = picture.member(status.leader);

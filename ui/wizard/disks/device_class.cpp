@@ -22,12 +22,12 @@ bool belongsToSystem(const QString &mountPoint)
            || mountPoint.startsWith(QLatin1String("/usr/"));
 }
 
-bool isOurs(const BlockDevice &device, const Project &project, const Host &host)
+bool isOurs(const BlockDevice &device, const Project &project, const Host &host, const HostFacts &facts)
 {
     return !device.uuid.isEmpty()
            && std::any_of(
                project.disks.mountPoints.begin(), project.disks.mountPoints.end(), [&](const QString &point) {
-                   return filesystemUuid(project, host, point).compare(device.uuid, Qt::CaseInsensitive) == 0;
+                   return filesystemUuid(project, host, point, facts).compare(device.uuid, Qt::CaseInsensitive) == 0;
                });
 }
 
@@ -68,10 +68,14 @@ DeviceClass classOf(const BlockDevice &device, const Project &project, const Hos
     const QStringList mounted = mountedOn(device, facts);
     if (std::any_of(mounted.begin(), mounted.end(), belongsToSystem))
         return DeviceClass::System;
-    if (isOurs(device, project, host))
+    if (isOurs(device, project, host, facts))
         return DeviceClass::Ours;
     if (!mounted.isEmpty())
         return DeviceClass::InUse;
+    if (std::ranges::any_of(project.disks.mountPoints, [&](const QString &point) {
+            return nextFilesystemUuid(project, host, point, facts, device) == device.uuid;
+        }))
+        return DeviceClass::Blank; // an interrupted move has left it
     if (device.signature == QLatin1String("unreadable"))
         return DeviceClass::Unreadable;
     if (device.readOnly)

@@ -67,7 +67,9 @@ void PurposeRow::follow()
     purpose_->setEnabled(!deployed || first != DiskPurpose::Data);
     if (auto *items = qobject_cast<QStandardItemModel *>(purpose_->model()))
         items->item(purpose_->findData(static_cast<int>(DiskPurpose::Data)))->setEnabled(!deployed);
-    hint_->setText(purpose_->isEnabled() ? QString() : tr("The data of a deployed cluster cannot be moved."));
+    hint_->setText(purpose_->isEnabled()
+                       ? QString()
+                       : tr("The purpose is fixed. To move a member to another disk, choose its device."));
 
     const int tablespace = tablespaceOn(project, point);
     name_->setVisible(tablespace >= 0);

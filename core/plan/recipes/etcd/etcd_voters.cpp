@@ -261,7 +261,8 @@ EtcdVoters etcdVoters(const PlanContext &context)
     for (const Host *host : wanted) {
         const auto member = std::find_if(list.begin(), list.end(),
                                          [&](const QJsonValue &found) { return isOf(context, found, *host); });
-        const bool hasData = runsEtcd(context, *host) || hasLog(context, *host);
+        const bool hasData =
+            runsEtcd(context, *host) || hasLog(context, *host) || context.outOfService.contains(host->name);
         // Of a host that is not listed, or was listed anew, the data are of an earlier time.
         const bool isKnown = member != list.end() && (hasCome(*member) || !isLearner(*member));
         const bool comesByItself =

@@ -97,7 +97,8 @@ std::vector<IssuedCertificate> knownCertificates(const Project &project, const C
 bool isReinstalled(const QString &host, const ClusterRecord &record, const ClusterFacts &facts)
 {
     const auto isAbsent = [](const FileFact &file) { return file.kind == FileKind::Absent; };
-    if (!facts.contains(host) || !certificateHolders(record.project).contains(host)
+    // No file has been read of a host that is out of service and off.
+    if (hostIn(facts, host).files.isEmpty() || !certificateHolders(record.project).contains(host)
         || !std::ranges::all_of(certificateFilesOn(host, record.project.cluster, facts), isAbsent))
         return false;
     bool isInstalled = false;

@@ -1,7 +1,9 @@
 #include "core/plan/recipes/os/disk_recipe.h"
 
+#include "core/base/amount.h"
 #include "core/plan/filesystem_id.h"
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/os/disk_move.h"
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/layout/disk_layout.h"
@@ -44,6 +46,53 @@ void addOwnership(StepBuilder &step, const HostFacts &facts, const QString &moun
         step.note(instanceStorageNotes(facts, facts.mountAt(mountPoint)->source, mountPoint));
 }
 
+/// A file system can leave the last few megabytes of its device unused.
+void addGrowth(StepBuilder &step, const HostFacts &facts, const QString &mountPoint)
+{
+    constexpr qint64 smallestGrowth = 128LL << 20;
+    const Mount *mount = facts.mountAt(mountPoint);
+    const BlockDevice *device = mount == nullptr ? nullptr : facts.device(mount->source);
+    if (device == nullptr || mount->extent == 0 || device->size - mount->extent < smallestGrowth)
+        return;
+    const QStringList grow = mount->type == u"xfs" ? QStringList{QStringLiteral("xfs_growfs"), mountPoint}
+                                                   : QStringList{QStringLiteral("resize2fs"), mount->source};
+    step.add(Act::always(
+        PlanText::tr("Grow %1 from %2 to %3").arg(mountPoint, bytesText(mount->extent), bytesText(device->size)),
+        {Command::program(grow).within(std::chrono::hours(1))}));
+}
+
+void addMounts(const PlanContext &context, const Host &host, HostFacts &facts, StepBuilder &step)
+{
+    const std::vector<DiskMove> moves = diskMoves(context, host);
+    QMap<QString, QString> used; // two names may be of one device, which only the facts know
+    for (const QString &mountPoint : context.project.disks.mountPoints) {
+        const QString device = host.devices.value(mountPoint);
+        if (const BlockDevice *found = facts.device(device); found != nullptr) {
+            if (used.contains(found->path))
+                step.refuse(refusal("invalid-setting",
+                                    PlanText::tr("%1 and %2 on %3 are both assigned to device %4")
+                                        .arg(used.value(found->path), mountPoint, host.name, found->path),
+                                    PlanText::tr("specify a different device for one of the mount points")));
+            used.insert(found->path, mountPoint);
+        }
+        if (isFilesystemAmbiguous(context.project, host, mountPoint, facts))
+            step.refuse(
+                refusal("disk-missing",
+                        PlanText::tr("cannot mount %1 on %2: after a move, several disks have a copy of it")
+                            .arg(mountPoint, host.name),
+                        PlanText::tr("Name the current one by its link in /dev/disk/by-id, or detach the others.")));
+        MountedFilesystem wanted = wantedFilesystem(context.project, host, facts, mountPoint);
+        const auto move = std::ranges::find(moves, mountPoint, [](const DiskMove &one) { return one.to.mountPoint; });
+        if (move == moves.end())
+            addGrowth(step, facts, mountPoint);
+        else
+            wanted.device = move->from->path;
+        if (step.add(wanted))
+            step.note(instanceStorageNotes(facts, device, mountPoint));
+        wanted.addToFstab(facts);
+    }
+}
+
 void addLabel(StepBuilder &step, const PlanContext &context, const Host &host)
 {
     const HostFacts &facts = context.factsOf(host);
@@ -76,7 +125,7 @@ MountedFilesystem wantedFilesystem(const Project &project, const Host &host, con
     return {device,
             mountPoint,
             project.disks.filesystem == Filesystem::Xfs ? QStringLiteral("xfs") : QStringLiteral("ext4"),
-            filesystemUuid(project, host, mountPoint),
+            filesystemUuid(project, host, mountPoint, facts),
             mayWipe(project, host, facts, device),
             QStringLiteral("postgres")};
 }
@@ -86,30 +135,20 @@ void planDisks(const PlanContext &context, PlanBuilder &plan)
     const Project &project = context.project;
     if (project.disks.mode == DiskMode::None)
         return;
-    for (const Host *host : project.withRole(Role::Postgres)) {
+    QStringList moved;
+    for (const Host *host : inOrderOfRepair(context)) {
         HostFacts facts = context.factsOf(*host); // each line of fstab comes to those that were added before
         StepBuilder step(stepId(*host, "disks"), facts, PlanText::tr("Prepare disks"));
         step.needs(QStringList{stepId(*host, "packages")} + versionSteps(context));
-        QMap<QString, QString> used; // two names may be of one device, which only the facts know
-        for (const QString &mountPoint : project.disks.mountPoints) {
-            if (project.disks.mode == DiskMode::OwnershipOnly) {
-                addOwnership(step, facts, mountPoint);
-                continue;
-            }
-            const QString device = host->devices.value(mountPoint);
-            if (const BlockDevice *found = facts.device(device); found != nullptr) {
-                if (used.contains(found->path))
-                    step.refuse(refusal("invalid-setting",
-                                        PlanText::tr("%1 and %2 on %3 are both assigned to device %4")
-                                            .arg(used.value(found->path), mountPoint, host->name, found->path),
-                                        PlanText::tr("specify a different device for one of the mount points")));
-                used.insert(found->path, mountPoint);
-            }
-            const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
-            if (step.add(wanted))
-                step.note(instanceStorageNotes(facts, device, mountPoint));
-            wanted.addToFstab(facts);
+        if (project.disks.mode == DiskMode::FormatAndMount)
+            addMounts(context, *host, facts, step);
+        for (const QString &mountPoint :
+             project.disks.mode == DiskMode::OwnershipOnly ? project.disks.mountPoints : QStringList()) {
+            addOwnership(step, facts, mountPoint);
+            addGrowth(step, facts, mountPoint);
         }
+        if (prepareDiskMoves(context, *host, step))
+            step.needs(std::exchange(moved, {step.id()}));
         addLabel(step, context, *host);
         plan.add(std::move(step));
     }

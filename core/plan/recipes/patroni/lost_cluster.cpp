@@ -62,7 +62,7 @@ bool isFilesystemGone(const PlanContext &context, const Host &member, const QStr
 {
     const DiskSettings &disks = context.project.disks;
     const std::vector<BlockDevice> &devices = context.factsOf(member).devices;
-    const QString uuid = filesystemUuid(context.project, member, mountPoint);
+    const QString uuid = filesystemUuid(context.project, member, mountPoint, context.factsOf(member));
     return disks.mode == DiskMode::FormatAndMount && disks.mountPoints.contains(mountPoint)
            && std::none_of(devices.begin(), devices.end(), [&](const BlockDevice &device) {
                   return device.uuid.compare(uuid, Qt::CaseInsensitive) == 0;

@@ -130,7 +130,7 @@ void planRestarts(const PlanContext &context, PlanBuilder &plan)
     }
 }
 
-void protectClientsFromRestarts(const PlanContext &context, Plan &plan)
+void protectClientsFromRestarts(const PlanContext &context, Plan &plan, const PlanOptions &options)
 {
     for (const NeededRestart &restart : neededRestarts(context)) {
         const QString &member = restart.member->name;
@@ -144,6 +144,8 @@ void protectClientsFromRestarts(const PlanContext &context, Plan &plan)
             drainReplica(plan, {id, id}, member, context.project, context.facts);
             continue;
         }
+        if (restart.setting == librariesKey && options.switchOverBefore && options.switchOverBefore(context, plan, id))
+            continue;
         const QString waiting = PlanText::tr("Wait until Patroni has loaded the new %1").arg(restart.setting);
         const Command wait = restartCommand(context, restart, {QStringLiteral("wait")})
                                  .shownAs(PlanText::tr("poll pg_file_settings for %1").arg(restart.setting));

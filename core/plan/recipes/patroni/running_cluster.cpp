@@ -172,27 +172,6 @@ void refuseLeaderThatMayNotLead(const PlanContext &context, PlanBuilder &plan)
                                {taskCommand(TaskId::Switchover)})));
 }
 
-void warnOfIgnoredChanges(const PlanContext &context, PlanBuilder &plan)
-{
-    const std::optional<ClusterRecord> &record = context.record;
-    if (!record || !context.initialized)
-        return;
-    const PostgresSettings &deployed = record->project.postgres;
-    const PostgresSettings &wanted = context.project.postgres;
-    if (deployed.locale != wanted.locale || deployed.dataChecksums != wanted.dataChecksums)
-        plan.warn({PlanText::tr("leaves the locale and the data checksums as they are, because only a new cluster "
-                                "takes them from the project"),
-                   advise(PlanText::tr("to change them, deploy a new cluster and move the databases with %1"),
-                          {taskCommand(TaskId::Migrate)})});
-    for (const Database &database : wanted.databases) {
-        const auto old = std::ranges::find(deployed.databases, database.name, &Database::name);
-        if (old != deployed.databases.end() && ownerOf(*old) != ownerOf(database))
-            plan.warn({PlanText::tr("does not change the owner of database %1 from %2 to %3")
-                           .arg(database.name, ownerOf(*old), ownerOf(database)),
-                       PlanText::tr("unless you have done so, run REASSIGN OWNED in that database")});
-    }
-}
-
 /// Where a member's Patroni finds etcd: "10.1.0.11:2379".
 QStringList etcdOf(const PlanContext &context, const Host &member)
 {
@@ -320,7 +299,6 @@ void refuseUnsafeChanges(const PlanContext &context, PlanBuilder &plan)
     refuseForgottenMembers(context, plan);
     refuseOtherPort(context, plan);
     refuseLeaderThatMayNotLead(context, plan);
-    warnOfIgnoredChanges(context, plan);
     refuseAnotherEtcd(context, plan);
     refuseOtherEtcdPort(context, plan);
     for (const Repository &repository : repositories) {

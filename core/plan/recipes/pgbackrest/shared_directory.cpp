@@ -147,7 +147,8 @@ void planSharedDirectory(const PlanContext &context, const Repository &repositor
     const Host &writer = user != nullptr ? *user : *context.leader;
     std::vector<const Host *> readers = context.project.withRole(Role::Postgres);
     std::erase_if(readers, [&](const Host *member) {
-        return member == &writer || (user != nullptr && isConfiguredWith(context, *member, repository));
+        return member == &writer || context.outOfService.contains(member->name)
+               || (user != nullptr && isConfiguredWith(context, *member, repository));
     });
     const QStringList withoutStanza = membersWithoutStanza(context, repository);
     if (!withoutStanza.isEmpty())

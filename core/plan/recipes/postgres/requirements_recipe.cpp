@@ -54,7 +54,7 @@ void planRequirements(const PlanContext &context, PlanBuilder &plan)
 {
     for (const Host *host : context.project.withRole(Role::Postgres)) {
         const HostFacts &facts = context.factsOf(*host);
-        if (facts.control.contains(context.dataDirectory(*host)))
+        if (facts.control.contains(context.dataDirectory(*host)) || context.outOfService.contains(host->name))
             continue;
         if (hasUnreadDatabases(context) && host != context.leader)
             plan.refuse(

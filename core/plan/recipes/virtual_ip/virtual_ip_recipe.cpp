@@ -148,9 +148,7 @@ void addKeepalived(const PlanContext &context, const Host &host, const HostFacts
     settings.settle(step);
     if (starts)
         step.follow(PlanText::tr("Wait until a load balancer has %1").arg(project.haproxy.virtualIp),
-                    Command::script(hostScript("await_virtual_ip.sh"), {project.haproxy.virtualIp})
-                        .within(std::chrono::seconds(90))
-                        .shownAs(PlanText::tr("poll ip address and ARP for %1").arg(project.haproxy.virtualIp)));
+                    awaitVirtualIp(project));
     step.diagnoseWith(Command::program({QStringLiteral("journalctl"), QStringLiteral("-u"), unit, QStringLiteral("-n"),
                                         QStringLiteral("40"), QStringLiteral("--no-pager"), QStringLiteral("-o"),
                                         QStringLiteral("cat")}));
@@ -273,6 +271,13 @@ QStringList lostVirtualIpLines(const PlanContext &context)
     }
     lines.removeDuplicates();
     return lines;
+}
+
+Command awaitVirtualIp(const Project &project)
+{
+    return Command::script(hostScript("await_virtual_ip.sh"), {project.haproxy.virtualIp})
+        .within(std::chrono::seconds(90))
+        .shownAs(PlanText::tr("poll ip address and ARP for %1").arg(project.haproxy.virtualIp));
 }
 
 } // namespace howdah

@@ -23,4 +23,7 @@ void removeVirtualIp(const Project &project, const HostFacts &facts, StepBuilder
 /// Sentences without a full stop: what the deployment means for the clients of the present address.
 [[nodiscard]] QStringList lostVirtualIpLines(const PlanContext &context);
 
+/// Ends when this load balancer or another one has the address.
+[[nodiscard]] Command awaitVirtualIp(const Project &project);
+
 } // namespace howdah

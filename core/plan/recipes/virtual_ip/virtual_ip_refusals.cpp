@@ -158,6 +158,8 @@ std::optional<Error> balancerRefusal(const PlanContext &context, const HostFacts
 void refuseUnusableVirtualIp(const PlanContext &context, PlanBuilder &plan)
 {
     for (const Host *host : context.project.withRole(Role::Haproxy)) {
+        if (context.outOfService.contains(host->name))
+            continue;
         const HostFacts &facts = context.factsOf(*host);
         std::optional<Error> refusal = formerPeerRefusal(context, facts);
         if (!refusal && hasVirtualIp(context.project))

@@ -1,10 +1,17 @@
 #include "core/workflow/operation/handlers/handlers.h"
 
 #include "core/cluster/operation/downtime.h"
+#include "core/cluster/operation/switchover_candidates.h"
 
 namespace howdah {
 
 namespace {
+
+/// A replica keeps the leader's value of such a setting, so a promoted one would still have it pending.
+bool lowersLimit(const MemberStatus &leader)
+{
+    return !replicaRestart(leader.pending, true).afterLeader.empty();
+}
 
 class RollingRestartHandler final : public OrderHandler<RollingRestart> {
 public:
@@ -45,6 +52,13 @@ public:
             if (!member.inProject)
                 f.warn(Words::tr("%1 is not in the project and is not restarted.").arg(member.name));
         }
+        if (const QStringList successors = handlerOf(restarts.back())->clients(status).successors;
+            !successors.isEmpty() && !successors.contains(status.leader)) {
+            f.effects << Words::tr("The leader, %1, restarts in a switchover to %2. Writes stop for a few seconds.")
+                             .arg(status.leader, successors.first());
+            f.downtime = howdah::forecast(restarts.back(), project, status).downtime;
+            return f;
+        }
         f.downtime =
             members.contains(status.leader) ? writesStopDuringRestart(status) : readersAreDisconnected(members);
         if (members.contains(status.leader))
@@ -61,7 +75,7 @@ public:
         std::vector<Operation> restarts;
         bool leaderFirst = false;
         for (const MemberStatus &member : status.members) {
-            if (&member == leader || !member.isListed() || !member.inProject
+            if (&member == leader || !member.isListed() || !member.inProject || status.isOutOfService(member.name)
                 || (order_.onlyPending && !member.pendingRestart))
                 continue;
             restarts.emplace_back(Restart{member.name, order_.onlyPending, {}});
@@ -69,8 +83,14 @@ public:
             leaderFirst =
                 leaderFirst || (leader != nullptr && replicaRestart(member.pending, leader->pendingRestart).isInVain);
         }
-        if (order_.of == RollingRestart::Of::All && leader != nullptr && leader->inProject
-            && (leader->pendingRestart || !order_.onlyPending))
+        if (order_.of != RollingRestart::Of::All || leader == nullptr || !leader->inProject
+            || (order_.onlyPending && !leader->pendingRestart))
+            return restarts;
+        // The former leader starts as a replica, with the new settings.
+        const bool maySwitch = leader->pendingRestart && !order_.inPlace && !leaderFirst && !lowersLimit(*leader);
+        if (const QString successor = maySwitch ? successorForRestart(status) : QString(); !successor.isEmpty())
+            restarts.emplace_back(Switchover{successor, {}, true});
+        else
             restarts.insert(leaderFirst ? restarts.begin() : restarts.end(),
                             Restart{leader->name, order_.onlyPending, {}});
         return restarts;

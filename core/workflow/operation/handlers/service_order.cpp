@@ -193,7 +193,9 @@ public:
                                    .arg(verb, QLatin1String(clusterService(order_.service).name), order_.host),
                 .isObservable = true,
                 .runsOnHost = true,
-                .stoppedService = order_.start ? std::nullopt : std::optional(order_.service)};
+                .stop = order_.start
+                            ? std::nullopt
+                            : std::optional(OperationIntent{OperationClass::Stop, order_.host, {}, order_.service})};
     }
 
     [[nodiscard]] OperationForecast forecast(const Project &project, const ClusterStatus &status) const override

@@ -4,31 +4,18 @@
 #include "core/cluster/operation/leader_lock.h"
 #include "core/cluster/operation/logical_effects.h"
 #include "core/cluster/operation/promotion_preview.h"
+#include "core/cluster/operation/switchover_candidates.h"
 #include "core/cluster/status/promotion_rule.h"
 #include "core/project/availability/pooler.h"
 #include "core/workflow/operation/switchover_commands.h"
 #include "core/workflow/operation/switchover_proof.h"
 #include "core/workflow/operation/synchronous_candidate.h"
+#include "core/workflow/workflow.h"
 #include "core/workflow/workflow_text.h"
 
 namespace howdah {
 
 namespace {
-
-/// The candidates for a switchover, best first: one that is not in the project could not be managed as the leader.
-/// A switchover loses no WAL, so a critical difference from the leader matters more than lag.
-std::vector<CandidateVerdict> switchoverVerdicts(const ClusterStatus &status)
-{
-    std::vector<CandidateVerdict> verdicts = candidateVerdicts(status, status.leader, Promotion::Switchover);
-    std::erase_if(verdicts, [&](const CandidateVerdict &one) { return !memberOf(status, one.member)->inProject; });
-    std::stable_partition(verdicts.begin(), verdicts.end(), [&](const CandidateVerdict &one) {
-        return one.can() && !isNotStreaming(*memberOf(status, one.member))
-               && balancersWithoutRoute(status, one.member).isEmpty()
-               && !status.logical.unusableCopies.contains(one.member)
-               && std::ranges::none_of(memberOf(status, one.member)->differences, &MemberDifference::critical);
-    });
-    return verdicts;
-}
 
 /// A switchover loses nothing only if the leader is there to shut down cleanly.
 std::optional<Error> refusedSwitchover(const ClusterStatus &status, const QString &to)
@@ -219,13 +206,18 @@ public:
 
     void addStepsBefore(Plan &plan, const OperationContext &context) const override
     {
+        if (order_.followsRestarts) {
+            const Change wait = awaitSwitchoverCandidate(context.project, order_.candidate);
+            appendStep(plan, context.before.leader, QStringLiteral("candidate"), wait.summary).changes.push_back(wait);
+        }
         prepareSynchronousCandidate(plan, order_, context.project, context.before);
     }
 
     void prepareRequest(OperationRequest &request, const OperationContext &context) const override
     {
         if (!order_.at.isValid())
-            addSwitchoverChecks(request, order_.candidate, context, SwitchoverPace::Prompt);
+            addSwitchoverChecks(request, order_.candidate, context,
+                                order_.followsRestarts ? SwitchoverPace::Patient : SwitchoverPace::Prompt);
     }
 
     void completeStep(Step &step, const OperationContext &context) const override

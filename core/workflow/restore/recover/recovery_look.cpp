@@ -1,5 +1,6 @@
 #include "core/workflow/restore/recover/recovery_look.h"
 
+#include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/data_disk.h"
 #include "core/cluster/status/promotion_rule.h"
@@ -7,6 +8,7 @@
 #include "core/facts/postgres/lsn.h"
 #include "core/facts/postgres/other_servers.h"
 #include "core/plan/context.h"
+#include "core/plan/out_of_service.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 #include "core/workflow/restore/recover/held_lock.h"
 #include "core/workflow/restore/recover/recovery_request.h"
@@ -204,6 +206,19 @@ VoterFound voterFrom(const Project &project, const Host &host, const ClusterFact
     return voter;
 }
 
+bool canRecoverWithout(const QString &name, const Project &project, const ClusterFacts &facts)
+{
+    const auto hasVote = [&](const Host *host) {
+        return host->name != name && voterFrom(project, *host, facts, {}).hasData;
+    };
+    const auto hasData = [&](const Host *host) {
+        return host->name != name && memberFrom(project, *host, facts, {}).position;
+    };
+    const std::vector<const Host *> voters = project.withRole(Role::Etcd);
+    return std::ranges::count_if(voters, hasVote) > std::ssize(voters) / 2
+           && std::ranges::any_of(project.withRole(Role::Postgres), hasData);
+}
+
 } // namespace
 
 QString text(const WalPosition &position)
@@ -223,8 +238,15 @@ const MemberFound *RecoveryLook::member(const QString &name) const
     return found == members.end() ? nullptr : &*found;
 }
 
-RecoveryLook recoveryLook(const Project &project, const ClusterFacts &facts, const QMap<QString, Error> &failures)
+RecoveryLook recoveryLook(const Project &project, const ClusterFacts &allFacts, const QMap<QString, Error> &allFailures)
 {
+    // Nothing can be started on a host that is out of service. If the others suffice, it counts as one that does not answer.
+    ClusterFacts facts = allFacts;
+    QMap<QString, Error> failures = allFailures;
+    for (const QString &name : hostsOutOfService(project, allFacts)) {
+        if (canRecoverWithout(name, project, facts) && facts.remove(name) > 0)
+            failures.insert(name, refusalOfOutOfService(name, Words::tr("takes no part in the recovery")));
+    }
     RecoveryLook look;
     look.copiesBackups = project.backup.type != RepositoryType::None && project.backup.replicasFromBackup;
     for (const Host *host : project.withRole(Role::Postgres))

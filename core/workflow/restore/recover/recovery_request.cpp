@@ -4,6 +4,7 @@
 #include "core/plan/upgrade_state.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/target/earlier_repository.h"
+#include "core/record/cluster_record.h"
 #include "core/run/survey/watch.h"
 #include "core/workflow/restore/point_in_time/restore_commands.h"
 
@@ -34,6 +35,7 @@ SurveyOptions restoreSurvey(const RestoreOrder &order)
     return {.live = true, .request = [order](const Project &project, const Host &host) {
                 FactRequest request = watchRequest(project, host, Look::Repository);
                 request.sizes = host.has(Role::Postgres);
+                request.files << recordFile(project.cluster);
                 request.formerPath = order.earlier.path;
                 request.formerCipher = formerCipherDirectory(project.cluster, order.repository, order.earlier.path);
                 request.repositoryTime = repositoryTargetTime(order.earlier);

@@ -52,10 +52,23 @@ TEST_F(Conditions, EveryWorkflowHasAClassAndRepairsAreAlwaysAvailable)
         if (definition.kind)
             all.push_back({*definition.kind, AlertLevel::Problem, {}, "pg1", {}, {}, {}, {}});
     }
-    for (const QString name : {"failover", "recover", "restore", "reinit", "start", "stop", "config", "deploy"}) {
+    for (const QString name : {"failover", "recover", "restore", "reinit", "start", "return", "config", "deploy"}) {
         const OperationIntent intent{operationClassOf(name).value_or(OperationClass::Maintenance), "pg1"};
         EXPECT_TRUE(conditionsFor(intent, {cluster_.project, status, cluster_.facts, failures, {}}, all).empty());
     }
+}
+
+TEST_F(Conditions, AStopAsksWhereTakingOutIsRefused)
+{
+    const auto stop = [&](const char *host, ServiceId service) {
+        return obstacles({OperationClass::Stop, host, {}, service});
+    };
+    EXPECT_EQ(stop("pg2", ServiceId::Etcd), "");
+    EXPECT_EQ(stop("lb1", ServiceId::Haproxy), "last-balancer confirm");
+    EXPECT_EQ(obstacles({OperationClass::TakeOut, "lb1"}), "last-balancer confirm");
+    cluster_.lose("pg3");
+    EXPECT_EQ(stop("pg2", ServiceId::Etcd), "loses-quorum confirm");
+    EXPECT_EQ(obstacles({OperationClass::TakeOut, "pg2"}), "loses-quorum refuse");
 }
 
 TEST_F(Conditions, AHealthyClusterHoldsNothingBack)

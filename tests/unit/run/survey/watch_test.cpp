@@ -35,7 +35,8 @@ TEST(WatchRequest, AsksForCertificatesFstabAndTestResultsOnly)
     EXPECT_EQ(request.files.filter(QStringLiteral(".pem")).size(), 3);
     EXPECT_TRUE(request.files.contains("/etc/fstab"));
     EXPECT_EQ(request.files.filter(QStringLiteral("restore-test")).size(), 2);
-    EXPECT_EQ(request.files.size(), 8) << "and no keys";
+    EXPECT_EQ(request.files.filter(QStringLiteral("out-of-service")).size(), 2);
+    EXPECT_EQ(request.files.size(), 10) << "and no keys";
     EXPECT_EQ(request.packages, QStringList{"patroni"}) << "whose version is compared with the one that runs";
     EXPECT_EQ(request.restPort, 8008);
     EXPECT_TRUE(request.stanza.isEmpty());

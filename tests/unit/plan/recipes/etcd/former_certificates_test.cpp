@@ -1,3 +1,4 @@
+#include "core/facts/host/out_of_service.h"
 #include "core/plan/recipes/etcd/former_certificates.h"
 #include "core/project/tls_names.h"
 #include "core/tls/cluster_certificates.h"
@@ -178,6 +179,13 @@ TEST_F(FormerCertificates, AReinstalledHostGetsANewKeyOnce)
     EXPECT_TRUE(isRefused(original));
     EXPECT_FALSE(isRefused(certificate("pg4")));
     EXPECT_EQ(unrevoked(), "");
+}
+
+TEST_F(FormerCertificates, AHostThatIsOutOfServiceAndOffKeepsItsKey)
+{
+    cluster.facts["pg4"] = recalledFacts("pg4", rememberedFacts(cluster.facts["pg4"]));
+    ASSERT_TRUE(revokeFormerCertificates(cluster.project, cluster.facts, secrets(), now));
+    EXPECT_EQ(revokedCount(secrets()), 0);
 }
 
 TEST_F(FormerCertificates, AHostThatWasOnlyPlannedRestartsNothing)

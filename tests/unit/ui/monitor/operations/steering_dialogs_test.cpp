@@ -257,6 +257,8 @@ TEST_F(Monitor, ServicesOfAHostAreOfferedByItsRoles)
     balancer.setAttribute(Qt::WA_DeleteOnClose, false);
     balancer.show();
     EXPECT_EQ(balancer.findChild<QComboBox *>()->count(), 2);
+    EXPECT_FALSE(button(&balancer, "Stop")->isEnabled()) << "it is the last load balancer";
+    balancer.findChild<QLineEdit *>("confirm")->setText(workspace_->monitor.project().cluster);
     EXPECT_TRUE(button(&balancer, "Stop")->isEnabled());
     EXPECT_FALSE(button(&balancer, "Stop")->isDefault()) << "it is the only one";
     ui::ServiceDialog member(*workspace_, "pg2");
