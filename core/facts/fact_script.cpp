@@ -129,6 +129,7 @@ QByteArray factScript(const FactRequest &request)
         poolers << QStringLiteral("%1:%2").arg(it.key()).arg(it.value());
     head += list(QStringLiteral("poolers"), poolers);
     head += list(QStringLiteral("links"), request.links);
+    head += pathList(QStringLiteral("measured"), request.measured);
     head += pathList(QStringLiteral("files"), request.files);
     head += pathList(QStringLiteral("directories"), onlyMetadata);
     head += pathList(QStringLiteral("data_directories"), request.dataDirectories);

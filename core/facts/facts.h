@@ -275,6 +275,7 @@ struct HostFacts {
     QStringList securityUpdates{}; ///< the packages of FactRequest::watchedPackages that have one pending
     /// Path → bytes, two levels deep, on the data disks that are filling. With FactRequest::sizes.
     QMap<QString, qint64> largestPaths{};
+    QMap<QString, qint64> directorySizes{}; ///< bytes, of FactRequest::measured; one that takes too long is missing
 
     [[nodiscard]] const std::optional<QJsonArray> &backupInfoOf(int repository) const
     {
@@ -341,6 +342,7 @@ struct FactRequest {
     QString etcdDataDirectory{}; ///< with `recovery`; "" = none
     bool timeSync = true;        ///< whether the clock is synchronized: the host may have to start a service to tell
     bool sizes = false;          ///< also measure the data directories (slower; restore)
+    QStringList measured{};      ///< the directories of repositories, whose size is wanted
     QString proxyCluster{};      ///< with `proxies`: whose instance of HAProxy; "" = the package's
     /// With `live`: port → socket directory of each PgBouncer to query.
     QMap<int, QString> poolers{};

@@ -381,6 +381,12 @@ look_at() {
 
 # ---- the whole
 
+directory_sizes() {
+    [ $# -gt 0 ] || return 0
+    measures=yes
+    job directory-sizes bounded 5 du -sxb -- "$@"
+}
+
 # SECTION COMMAND…: beside the rest where there is room for its output, else at once.
 job() {
     if [ -z "$room" ]; then
@@ -481,7 +487,9 @@ the_rest() {
     carried
     [ "$live" != 0 ] || devices
     mounts
-    [ "$live" != 0 ] || [ "$postgres_port" = 0 ] || with_directories job extents extents
+    measures=
+    with_measured directory_sizes
+    [ "$live" != 0 ] || [ "$postgres_port$measures" = 0 ] || with_directories job extents extents
     if [ "$recovery" = 0 ]; then
         with_data_directories old_copies
         [ -z "$measure_data" ] || with_data_directories job data-parts bounded 15 sh -c "$measure_data" sh

@@ -201,6 +201,7 @@ Result<> addServices(const Sections &sections, HostFacts &facts)
     for (const QByteArray &directory : entries(sections.body("old-copies")))
         facts.oldCopies << text(directory);
     parseDataParts(sections.body("data-parts"), facts);
+    facts.directorySizes = parseDirectorySizes(sections.body("directory-sizes"));
     Result<QMap<QString, WalFact>> wal = parseWal(sections.body("wal"));
     if (!wal)
         return fail(wal.error());

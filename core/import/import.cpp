@@ -163,6 +163,7 @@ Result<ImportedProject> importTexts(const std::vector<importing::ForeignFile> &f
     if (const Result<> checked = checkOneMemberPerHost(gathered.project); !checked)
         return fail(checked.error());
     keepAsManyBackups(gathered);
+    addBackupHost(gathered);
     forgetOwnAddresses(gathered.project);
     leaveOutRefused(gathered);
     gathered.notes << gathered.keys.notes();

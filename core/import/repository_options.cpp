@@ -115,10 +115,17 @@ void takeRepository(const ForeignOptions &given, Gathered &gathered)
                                          "configure an S3 bucket or a mount shared by all hosts.")
                               .arg(why);
     };
-    if (!options.value("host").isEmpty())
-        return without(
-            ImportText::tr("Howdah does not support a dedicated repository host (%1)").arg(options.value("host")));
-    if (type == QLatin1String("s3")) {
+    const QString host = options.value("host");
+    const bool isOnHost = !host.isEmpty() && (type.isEmpty() || type == u"posix" || type == u"cifs");
+    if (!host.isEmpty() && !isOnHost)
+        gathered.notes << ImportText::tr("The members will reach the repository themselves, not through %1.").arg(host);
+    if (isOnHost) {
+        backup.type = RepositoryType::Host;
+        backup.host.name = host; // addBackupHost() replaces an address
+        backup.path = QStringLiteral("/var/lib/pgbackrest");
+        if (options.is("host-type", "tls", "ssh"))
+            options.number("host-port", backup.serverPort);
+    } else if (type == QLatin1String("s3")) {
         backup.type = RepositoryType::S3;
         takeS3(options, gathered);
     } else if (type == QLatin1String("azure")) {
@@ -195,6 +202,39 @@ void takeRepositoryFile(const YamlValue &sections, Gathered &gathered)
     if (std::count_if(all.begin(), all.end(), isStanza) == 1)
         take(*std::find_if(all.begin(), all.end(), isStanza));
     takeRepository(options, gathered);
+}
+
+void addBackupHost(Gathered &gathered)
+{
+    Project &project = gathered.project;
+    if (project.backup.type != RepositoryType::Host)
+        return;
+    const QString address = project.backup.host.name;
+    auto host = std::ranges::find_if(project.hosts, [&](const Host &one) {
+        return QStringList{one.name, one.address, one.clusterAddress}.contains(address, Qt::CaseInsensitive);
+    });
+    if (host != project.hosts.end() && host->has(Role::Postgres)) {
+        gathered.notes
+            << ImportText::tr(
+                   "The repository host %1 was not imported, because it is also a member. Choose another repository.")
+                   .arg(address);
+        project.backup = {};
+        return;
+    }
+    if (host == project.hosts.end()) {
+        QString name = QStringLiteral("backup1");
+        for (int number = 2; project.findHost(name) != nullptr; ++number)
+            name = QStringLiteral("backup%1").arg(number);
+        host = project.hosts.emplace(host);
+        host->name = name;
+        host->address = address;
+    }
+    host->roles.insert(Role::Backup);
+    project.backup.host.name = host->name;
+    gathered.notes
+        << ImportText::tr(
+               "%1 is the backup host. While another cluster uses %2 there, set backup.path to a new directory.")
+               .arg(address, project.backup.path);
 }
 
 void noteMissingBackups(Gathered &gathered)

@@ -12,6 +12,9 @@ void takeRepository(const ForeignOptions &options, Gathered &gathered);
 [[nodiscard]] YamlValue parseRepositoryFile(const QByteArray &text);
 void takeRepositoryFile(const YamlValue &sections, Gathered &gathered);
 
+/// Once the hosts are known: gives the repository host its role, and adds it if it is none of them.
+void addBackupHost(Gathered &gathered);
+
 /// Where neither Patroni nor the playbook says where backups go.
 void noteMissingBackups(Gathered &gathered);
 

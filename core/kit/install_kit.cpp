@@ -91,7 +91,8 @@ Result<Kit> kitForRebuild(Kit kit, int repository)
     project.postgres.stopOtherServers.clear();
     project.postgres.adopted = project.postgres.adopted || project.hasAdoptedHost();
     for (Host &host : project.hosts) {
-        host.devices.clear();
+        if (!host.has(Role::Backup))
+            host.devices.clear();
         host.adopt.clear();
     }
     // The new cluster gets new values for unknown secrets. Only database owners and users keep theirs, which are in the backups.
@@ -138,6 +139,9 @@ QStringList rebuildNotes(const Kit &kit)
     if (const Repository repository = repositoryOf(kit.project, kit.project.backup.startFromRepository);
         repository.type == RepositoryType::Posix)
         notes << KitText::tr("Mount the repository at %1 on every new PostgreSQL host.").arg(repository.path);
+    for (const Host *host : kit.project.withRole(Role::Backup))
+        notes << KitText::tr("Keep the backup host %1 as it is. The deployment lets the new members read its backups.")
+                     .arg(host->name);
     if (!kit.project.haproxy.virtualIp.isEmpty())
         notes << KitText::tr("The new load balancers take the virtual IP address %1. If an old load balancer can still "
                              "start, change haproxy.virtual_ip first.")

@@ -18,6 +18,7 @@ QJsonArray repositoryAccess(const Repository &repository)
     const StoreAddress store = storeAddress(repository);
     switch (repository.type) {
     case RepositoryType::None: return {};
+    case RepositoryType::Host:
     case RepositoryType::Posix: return {locationId(repository), repository.encrypt};
     case RepositoryType::S3:
         return {locationId(repository),

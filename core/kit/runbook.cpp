@@ -23,6 +23,10 @@ QMap<QString, QString> runbookRepository(Repository repository, const QString &d
     const QString number = QString::number(repository.number);
     repository.number = 1;
     repository.filePrefix = directory + QStringLiteral("/repo") + number;
+    const QString location = locationText(repository);
+    const bool isOnBackupHost = repository.type == RepositoryType::Host;
+    if (isOnBackupHost) // its server admits only the cluster's certificates, but its directory is an ordinary repository
+        repository.type = RepositoryType::Posix;
     Secrets placeholders;
     for (const RequiredSecret &required : repositorySecrets(repository, true))
         placeholders.insert(required.name, Secret(QStringLiteral("<%1>").arg(required.name)));
@@ -40,13 +44,18 @@ QMap<QString, QString> runbookRepository(Repository repository, const QString &d
             runbookFileItem(knownHosts.path, QStringLiteral("the following host key"))
             + QStringLiteral("<pre>%1</pre>\n").arg(QString::fromUtf8(knownHosts.content.reveal()).toHtmlEscaped());
     }
-    if (repository.type == RepositoryType::Posix)
+    if (isOnBackupHost)
+        files += QStringLiteral("<p>Copy <code>%1</code> from the backup host %2 to the same path, for example with "
+                                "<code>rsync -a</code> as root, "
+                                "and run <code>chown -R postgres: %1</code> on the copy.</p>\n")
+                     .arg(repository.path.toHtmlEscaped(), repository.host.address.toHtmlEscaped());
+    else if (repository.type == RepositoryType::Posix)
         files += QStringLiteral("<p>Mount the repository at <code>%1</code>, preferably read-only.</p>\n")
                      .arg(repository.path.toHtmlEscaped());
     if (repository.type == RepositoryType::S3 && repository.s3.credentials == S3Credentials::InstanceRole)
         files += QStringLiteral("<p>The host needs an instance role that may read the bucket.</p>\n");
     return {{QStringLiteral("number"), number},
-            {QStringLiteral("location"), locationText(repository).toHtmlEscaped()},
+            {QStringLiteral("location"), location.toHtmlEscaped()},
             {QStringLiteral("options"),
              QString::fromUtf8(repositoryConfig(repository, placeholders)).trimmed().toHtmlEscaped()},
             {QStringLiteral("files"), files}};

@@ -142,6 +142,10 @@ QString writtenMounts(const Project &project)
     QStringList directories = externalDirectories(project) + project.disks.mountPoints;
     directories << project.postgres.dataParent << etcdDataParent(project) << QStringLiteral("/var/lib/postgresql")
                 << QStringLiteral("/var/lib/pgsql") << QStringLiteral("/var/log");
+    for (const Repository &repository : repositoriesOf(project)) {
+        if (repository.type == RepositoryType::Host)
+            directories << repository.path;
+    }
     QStringList mounts{QStringLiteral("/")};
     for (const QString &directory : std::as_const(directories)) {
         QString path;

@@ -28,6 +28,7 @@
 #include "core/plan/recipes/patroni/removed_member.h"
 #include "core/plan/recipes/patroni/settings_safety.h"
 #include "core/plan/recipes/patroni/slot_removal.h"
+#include "core/plan/recipes/pgbackrest/backup_host_recipe.h"
 #include "core/plan/recipes/pgbackrest/backup_server_recipe.h"
 #include "core/plan/recipes/pgbackrest/existing_pgbackrest.h"
 #include "core/plan/recipes/pgbackrest/former_ciphers.h"
@@ -255,6 +256,7 @@ FactRequest factRequest(const Project &project, const Host &host)
     request.users = {QStringLiteral("postgres"), QStringLiteral("etcd"), QStringLiteral("haproxy")};
     askForMetrics(project, host, request);
     askForPooler(project, host, request);
+    askForBackupHost(project, host, request);
     askForCompanyCa(project, host, request);
     request.files << tlsRequest(project, host);
     request.tlsDirectory = tlsDirectory(project.cluster);
@@ -378,6 +380,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planVersionChecks(context, builder);
     planDisks(context, builder);
     planLayout(context, builder);
+    planBackupHosts(context, builder);
     planEtcd(context, builder);
     planRevocation(context, builder);
     planStartFromBackup(context, builder);
@@ -405,6 +408,7 @@ Plan plan(const Project &project, const ClusterFacts &facts, const PlanInputs &i
     planReloadWatch(context, builder);
     planBackups(context, builder);
     planBackupServers(context, builder);
+    planBackupHostClients(context, builder);
     planVirtualIp(context, builder);
     planRepositoryAccess(context, builder);
     planRestoreTests(context, builder);

@@ -30,7 +30,7 @@ const Host *bucketHost(const PreflightInput &input, const HostTransports &transp
 void addBucket(const PreflightInput &input, const Repository &repository, const HostTransports &transports,
                const std::stop_token &stop, PreflightItems &items)
 {
-    if (repository.type == RepositoryType::Posix)
+    if (storeAddress(repository).protocol.isEmpty())
         return;
     const Host *first = bucketHost(input, transports);
     if (first == nullptr)

@@ -1,10 +1,12 @@
 #include "core/preflight/fact_checks.h"
 
 #include "core/base/amount.h"
+#include "core/plan/backup_space.h"
 #include "core/plan/planner.h"
 #include "core/platform/platform.h"
 #include "core/preflight/mount_lookup.h"
 #include "core/preflight/preflight_text.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <QSet>
@@ -146,6 +148,22 @@ void checkPendingLayout(const Project &project, const HostFacts &facts, Prefligh
     }
 }
 
+/// Once there are backups, the alert backup-space knows better.
+void checkBackupSpace(const PreflightInput &input, const Host &host, const QString &path, PreflightItems &items)
+{
+    const HostFacts &facts = hostIn(input.facts, host.name);
+    if (facts.file(path).kind == FileKind::Directory && !facts.file(path).empty)
+        return;
+    const qint64 found = spaceForBackups(host, facts, path);
+    if (const qint64 wanted = advisedBackupSpace(input.project, input.facts); found < wanted)
+        items.warning(host.name, "disk",
+                      PreflightText::tr("%1 has %2 for backups, which is less than half of a member's data disk")
+                          .arg(path, size(found)),
+                      PreflightText::tr("give the backup host a disk of at least %1").arg(size(wanted)));
+    else
+        items.ok(host.name, "disk", PreflightText::tr("%1 has %2 for backups").arg(path, size(found)));
+}
+
 } // namespace
 
 void fact_check::space(const PreflightInput &input, PreflightItems &items)
@@ -159,6 +177,8 @@ void fact_check::space(const PreflightInput &input, PreflightItems &items)
             checkData(input.project, host, *facts, items);
             checkPendingLayout(input.project, *facts, items);
         }
+        for (const Repository &repository : repositoriesOn(input.project, host))
+            checkBackupSpace(input, host, repository.path, items);
     }
 }
 

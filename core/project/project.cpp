@@ -84,12 +84,13 @@ Project newProject()
 
 QString name(Role role)
 {
-    return QLatin1String(role == Role::Postgres ? "postgres" : role == Role::Etcd ? "etcd" : "haproxy");
+    static constexpr std::array names{"postgres", "etcd", "haproxy", "backup"};
+    return QLatin1String(names.at(static_cast<std::size_t>(role)));
 }
 
 std::optional<Role> roleFromName(const QString &name)
 {
-    for (const Role role : {Role::Postgres, Role::Etcd, Role::Haproxy}) {
+    for (const Role role : allRoles) {
         if (name == howdah::name(role))
             return role;
     }

@@ -7,6 +7,7 @@
 #include <QString>
 #include <QStringList>
 
+#include <array>
 #include <chrono>
 #include <optional>
 #include <set>
@@ -17,8 +18,8 @@ namespace howdah {
 /// What the DBA wants: the whole content of a project file, as plain values. Their initializers are the only defaults.
 /// No secrets in here, ever: they live in a SecretStore under the project's id (see required_secrets.h).
 
-/// Each role has a row in the table of services.h.
-enum class Role { Postgres, Etcd, Haproxy };
+enum class Role { Postgres, Etcd, Haproxy, Backup };
+inline constexpr std::array allRoles{Role::Postgres, Role::Etcd, Role::Haproxy, Role::Backup};
 
 struct SshAccess {
     QString user;     ///< "" = as ~/.ssh/config says
@@ -231,7 +232,7 @@ struct EtcdSettings {
     bool operator==(const EtcdSettings &) const = default;
 };
 
-enum class RepositoryType { None, S3, Posix, Azure, Sftp };
+enum class RepositoryType { None, S3, Posix, Azure, Sftp, Host };
 enum class S3UriStyle { Host, Path };
 enum class S3Credentials { Keys, InstanceRole };
 
@@ -268,6 +269,15 @@ struct SftpSettings {
     bool operator==(const SftpSettings &) const = default;
 };
 
+/// A host with the role backup.
+struct BackupHostSettings {
+    QString name;
+    /// Only a clone's source stores these two. For a host of the project, repositoryOf() fills them in.
+    QString address{};
+    int port = 8432;
+    bool operator==(const BackupHostSettings &) const = default;
+};
+
 /// One pgBackRest repository.
 struct RepositorySettings {
     RepositoryType type = RepositoryType::None;
@@ -281,6 +291,7 @@ struct RepositorySettings {
     QString fullSchedule = QStringLiteral("Sun *-*-* 01:00:00"); ///< systemd OnCalendar; "" = none
     QString differentialSchedule = QStringLiteral("Mon..Sat *-*-* 01:00:00");
     QString incrementalSchedule{};
+    BackupHostSettings host{};
     bool operator==(const RepositorySettings &) const = default;
 };
 
@@ -333,7 +344,7 @@ struct BackupSettings : RepositorySettings {
     int startFromRepository = 1; ///< the repository that startFromBackup reads: 1 or 2
     EarlierRepository startFrom{};
     bool fromReplica = false;
-    int serverPort = 8432;            ///< of pgBackRest's TLS server, with fromReplica
+    int serverPort = 8432;            ///< of pgBackRest's TLS server, on a backup host or with fromReplica
     QMap<QString, QString> options{}; ///< see backup_options.h
     int restoreObjectiveMinutes = 0;  ///< 0 = none
     bool isDeclined = false;          ///< the user chose the type None; without this, None is an open question

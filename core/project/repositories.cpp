@@ -19,6 +19,7 @@ QStringList storeIdentity(const RepositorySettings &repository)
     case RepositoryType::Azure:
         return {repository.azure.account, repository.azure.container, repository.azure.endpoint.toLower()};
     case RepositoryType::Sftp: return {repository.sftp.host.toLower(), QString::number(repository.sftp.port)};
+    case RepositoryType::Host: return {repository.host.address.toLower()};
     case RepositoryType::None:
     case RepositoryType::Posix: break;
     }
@@ -26,6 +27,32 @@ QStringList storeIdentity(const RepositorySettings &repository)
 }
 
 } // namespace
+
+Repository repositoryOf(const Project &project, int number)
+{
+    Repository repository{static_cast<const RepositorySettings &>(project.backup)};
+    if (number == 2)
+        repository = {project.backup.second, 2, QStringLiteral("backup.second"), QStringLiteral("backup2/"),
+                      QStringLiteral("/etc/pgbackrest-repo2")};
+    repository.stanza = project.cluster;
+    if (const Host *host = project.findHost(repository.host.name);
+        host != nullptr && repository.type == RepositoryType::Host)
+        repository.host = {host->name, host->memberAddress(), project.backup.serverPort};
+    return repository;
+}
+
+RepositorySettings onlyLocation(const RepositorySettings &repository)
+{
+    RepositorySettings location;
+    location.type = repository.type;
+    location.s3 = repository.type == RepositoryType::S3 ? repository.s3 : S3Settings();
+    location.azure = repository.type == RepositoryType::Azure ? repository.azure : AzureSettings();
+    location.sftp = repository.type == RepositoryType::Sftp ? repository.sftp : SftpSettings();
+    location.host = repository.type == RepositoryType::Host ? repository.host : BackupHostSettings();
+    location.path = repository.path;
+    location.encrypt = repository.encrypt;
+    return location;
+}
 
 QStringList backupTimers(const Project &project)
 {
@@ -47,6 +74,9 @@ QString locationText(const RepositorySettings &repository)
             .arg(repository.azure.container, repository.azure.account);
     case RepositoryType::Sftp:
         return QStringLiteral("SFTP %1@%2:%3").arg(repository.sftp.user, repository.sftp.host, repository.path);
+    case RepositoryType::Host:
+        return (repository.host.name.isEmpty() ? repository.host.address : repository.host.name) + u':'
+               + repository.path;
     case RepositoryType::Posix: return repository.path;
     case RepositoryType::None: break;
     }
@@ -83,6 +113,7 @@ StoreAddress storeAddress(const RepositorySettings &repository)
     case RepositoryType::Azure:
         return {QStringLiteral("Azure"), virtualHost(azure.uriStyle, azure.account, azure.endpoint), azure.port};
     case RepositoryType::Sftp: return {QStringLiteral("SFTP"), repository.sftp.host, repository.sftp.port};
+    case RepositoryType::Host:
     case RepositoryType::None:
     case RepositoryType::Posix: break;
     }
@@ -126,6 +157,9 @@ std::vector<RequiredSecret> repositorySecrets(const Repository &repository, bool
     if (repository.type == RepositoryType::Sftp)
         asked(secret_name::sftpKey,
               RepositoryText::tr("private SSH key of %1 on %2").arg(repository.sftp.user, repository.sftp.host));
+    if (repository.type == RepositoryType::Host && repository.isOfOtherCluster)
+        asked(secret_name::hostIdentity,
+              RepositoryText::tr("certificate for the backup host %1").arg(repository.host.name));
     if (repository.type != RepositoryType::None && repository.encrypt)
         secrets.push_back({repository.secret(secret_name::repositoryCipher),
                            repository.number == 2 ? RepositoryText::tr("passphrase of the second backup repository")

@@ -13,6 +13,8 @@ struct Repository : RepositorySettings {
     QString secretPrefix = QStringLiteral("backup/"); ///< "backup/", "backup2/"
     /// Its files on a host are this, followed by "-ca.pem", "-sftp-key" or "-known-hosts".
     QString filePrefix = QStringLiteral("/etc/pgbackrest");
+    QString stanza{};
+    bool isOfOtherCluster = false; ///< a backup host does not admit this cluster's certificates
 
     /// "backup.second.s3.bucket" for "s3.bucket".
     [[nodiscard]] QString key(const char *name) const { return keyPrefix + QLatin1Char('.') + QLatin1String(name); }
@@ -45,13 +47,7 @@ struct Repository : RepositorySettings {
 };
 
 /// Repository 1 or 2. Its type is None if the project does not have it.
-[[nodiscard]] inline Repository repositoryOf(const Project &project, int number)
-{
-    if (number == 2)
-        return {project.backup.second, 2, QStringLiteral("backup.second"), QStringLiteral("backup2/"),
-                QStringLiteral("/etc/pgbackrest-repo2")};
-    return {static_cast<const RepositorySettings &>(project.backup)};
-}
+[[nodiscard]] Repository repositoryOf(const Project &project, int number);
 
 /// None, the first, or both.
 [[nodiscard]] inline std::vector<Repository> repositoriesOf(const Project &project)
@@ -75,6 +71,9 @@ struct Repository : RepositorySettings {
 /// The same for all settings that name the same location.
 [[nodiscard]] QString locationId(const RepositorySettings &repository);
 
+/// Without the settings that the type does not use, the retention and the schedules.
+[[nodiscard]] RepositorySettings onlyLocation(const RepositorySettings &repository);
+
 /// The local CA file of an S3 or Azure repository; "" = none.
 [[nodiscard]] QString caFileOf(const RepositorySettings &repository);
 
@@ -84,7 +83,7 @@ struct Repository : RepositorySettings {
 }
 
 struct StoreAddress {
-    QString protocol; ///< "S3", "Azure", "SFTP"; "" = the repository has no server
+    QString protocol; ///< "S3", "Azure", "SFTP"; "" = it has no server outside the project
     QString host;
     int port = 0;
 };

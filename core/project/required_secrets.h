@@ -16,6 +16,7 @@ inline constexpr auto s3Key = "backup/s3-key";
 inline constexpr auto s3KeySecret = "backup/s3-key-secret";
 inline constexpr auto azureKey = "backup/azure-key";
 inline constexpr auto sftpKey = "backup/sftp-key";
+inline constexpr auto hostIdentity = "backup/host-identity"; ///< see secretsToClone()
 inline constexpr auto repositoryCipher = "backup/cipher-pass";
 inline constexpr auto packages = "packages/repository-password";
 inline constexpr auto haproxyStats = "haproxy/stats-password";

@@ -2,6 +2,7 @@
 #include "core/project/availability/member_check_names.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/backup_host.h"
 #include "core/project/cluster_paths.h"
 #include "core/project/huge_pages.h"
 #include "core/project/monitoring/monitoring.h"
@@ -194,14 +195,14 @@ const std::vector<ClusterService> &clusterServices()
          .title = QT_TRANSLATE_NOOP("howdah::Plan", "pgBackRest server"),
          .runsOn =
              [](const Project &p, const Host &host) {
-                 return p.backup.fromReplica && p.backup.type != RepositoryType::None && host.has(Role::Postgres)
-                        && !p.isForeign();
+                 return isBackupHost(p, host)
+                        || (p.backup.fromReplica && p.backup.type != RepositoryType::None && host.has(Role::Postgres)
+                            && !p.isForeign());
              },
          .units = [](const Project &p) { return QStringList{backupServerUnit(p)}; },
          .files =
              [](const Project &p) {
-                 return QStringList{QStringLiteral("/etc/pgbackrest-server_%1.conf").arg(p.cluster),
-                                    ClusterPaths::unitFile(backupServerUnit(p))};
+                 return QStringList{backupServerConfigFile(p.cluster), ClusterPaths::unitFile(backupServerUnit(p))};
              },
          .package = Component::PgBackRest,
          .ports = {{PortUser::BackupServer,
@@ -211,7 +212,8 @@ const std::vector<ClusterService> &clusterServices()
                     "pgbackrest",
                     {Members}}},
          .whileStopped =
-             QT_TRANSLATE_NOOP("howdah::Plan", "Backups read the files of another replica, or of the leader."),
+             QT_TRANSLATE_NOOP("howdah::Plan", "On a backup host, backups fail and WAL accumulates on the leader. On a "
+                                               "member, backups read the files of another one."),
          .ownTasks = {Install}},
         {.id = ServiceId::ReloadWatch,
          .name = "reload-watch",

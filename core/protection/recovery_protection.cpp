@@ -103,7 +103,7 @@ Assessment assessDeletionIn(const ProtectionInput &input, const Repository &repo
 {
     using enum DeletionResult::Verdict;
     const QString type = repository.key("type");
-    if (repository.type == RepositoryType::Posix || repository.type == RepositoryType::Sftp)
+    if (!usesHttps(repository))
         return notMet(ProtectionText::tr("A compromised member can delete all backups."),
                       editSetting(ProtectionText::tr("Use an S3 bucket with versioning as one of the repositories."),
                                   QStringLiteral("backup.second.type")));

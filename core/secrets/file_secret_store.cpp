@@ -39,7 +39,7 @@ Result<Secrets> withoutLineBreaks(Secrets secrets, const QString &path)
     for (auto it = secrets.begin(); it != secrets.end(); ++it) {
         // Keys and certificates have lines, and superseded values are written to no host.
         if (it.key().startsWith(QLatin1String("tls/")) || it.key().startsWith(QLatin1String("superseded/"))
-            || it.key().endsWith(QLatin1String("/sftp-key"))
+            || it.key().endsWith(QLatin1String("/sftp-key")) || it.key().endsWith(u"/host-identity")
             || (it.key().startsWith(u"peer/") && (it.key().endsWith(u"/ca") || it.key().endsWith(u"/company-roots"))))
             continue;
         QByteArray value = it.value().reveal();

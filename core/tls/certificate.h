@@ -19,7 +19,7 @@ struct Identity {
 enum class CertificateUse {
     Member,      ///< a server that is also a client, as the members of a cluster are for each other
     Server,      ///< never accepted from a client
-    PoolerClient ///< accepted from a client by PostgreSQL, but not by etcd
+    PoolerClient ///< accepted from a client by PostgreSQL and pgBackRest, but not by etcd
 };
 
 struct CertificateWish {

@@ -3,6 +3,8 @@
 #include "core/base/task_table.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/backup_host.h"
+#include "core/project/clone/clone_source.h"
 #include "core/project/local_files.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
@@ -139,7 +141,7 @@ bool isRevokedIn(const Secrets &secrets, const Identity &identity)
 /// The backup server admits members by name, and reads no revocation list. So no two of their certificates have the same name.
 bool needsUniqueName(const Project &project, const QString &holder)
 {
-    return project.backup.fromReplica && holder == hostOfHolder(holder)
+    return (project.backup.fromReplica || hasBackupHost(project)) && holder == hostOfHolder(holder)
            && project.findHost(holder)->has(Role::Postgres);
 }
 
@@ -147,12 +149,12 @@ bool needsUniqueName(const Project &project, const QString &holder)
 Result<> issueForHost(const Project &project, const QString &host, const Identity &authority, const Secret &key,
                       Secrets &secrets, const QDateTime &now)
 {
-    const bool isPooler = host != hostOfHolder(host);
+    const bool isPooler = host == poolerHolder(hostOfHolder(host));
     const QString name = needsUniqueName(project, host)
                              ? host.left(55) + u'@' + QUuid::createUuid().toString(QUuid::Id128).left(8)
                              : host.left(64);
     CertificateWish wish{name, certificateNames(project, *project.findHost(hostOfHolder(host))), beginning(now),
-                         certificateDays, isPooler ? CertificateUse::Server : CertificateUse::Member};
+                         certificateDays, host == hostOfHolder(host) ? CertificateUse::Member : CertificateUse::Server};
     const Result<Identity> made = issueCertificate(authority, wish, key);
     if (!made)
         return fail(made.error());
@@ -257,6 +259,8 @@ QStringList certificateHolders(const Project &project)
             names << host.name;
         if (project.security.tls && runsPooler(project, host))
             names << poolerHolder(host.name);
+        if (project.security.tls && isBackupHost(project, host))
+            names << backupHolder(host.name);
     }
     return names;
 }
@@ -264,6 +268,11 @@ QStringList certificateHolders(const Project &project)
 QString poolerHolder(const QString &host)
 {
     return QStringLiteral("pooler@") + host;
+}
+
+QString backupHolder(const QString &host)
+{
+    return QStringLiteral("backup@") + host;
 }
 
 QString hostOfHolder(const QString &holder)
@@ -274,7 +283,8 @@ QString hostOfHolder(const QString &holder)
 QString keyOwner(const Secrets &secrets, const QString &holder)
 {
     const auto has = [&](const QString &name) { return secrets.contains(secret_name::hostCertificate(name)); };
-    return has(holder) || !has(hostOfHolder(holder)) ? holder : hostOfHolder(holder);
+    const QString host = hostOfHolder(holder);
+    return has(holder) || !has(host) || holder != poolerHolder(host) ? holder : host;
 }
 
 QString keyOwner(const QByteArray &certificate, const QString &holder)
@@ -308,7 +318,7 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
         const bool needsNewKey =
             anew.contains(name) || isRevokedIn(complete, identity) || (hasHostsKey && !authority->key.isEmpty());
         const bool needsNewName =
-            hasRevocations && !authority->key.isEmpty() && needsUniqueName(project, name)
+            (hasRevocations || hasBackupHost(project)) && !authority->key.isEmpty() && needsUniqueName(project, name)
             && readCertificate(identity.certificate).value_or(CertificateInfo()).commonName == name.left(64);
         if (!needsNewKey && !needsNewName
             && isGood(identity, *authority, certificateNames(project, *project.findHost(host)), now))
@@ -333,6 +343,29 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
     const bool changed = complete != secrets;
     secrets = complete;
     return changed;
+}
+
+Result<Secrets> secretsToClone(const Project &source, int repository, Secrets secrets, const QDateTime &now)
+{
+    constexpr int validDays = 8; // from yesterday
+    if (const Repository chosen = repositoryOf(source, repository); chosen.type == RepositoryType::Host) {
+        const Result<Identity> authority =
+            source.security.caFile.isEmpty() ? signingAuthority(secrets) : ownAuthority(source.security);
+        if (!authority)
+            return fail(authority.error());
+        if (authority->key.isEmpty())
+            return withoutAuthorityKey(TlsText::tr("cannot issue a certificate for %1").arg(cloneCommonName(source)));
+        const Result<Identity> made = issueCertificate(*authority, {cloneCommonName(source),
+                                                                    {QStringLiteral("localhost")},
+                                                                    beginning(now),
+                                                                    validDays,
+                                                                    CertificateUse::PoolerClient});
+        if (!made)
+            return fail(made.error());
+        secrets.insert(chosen.secret(secret_name::hostIdentity),
+                       Secret(made->certificate + authority->certificate + made->key.reveal()));
+    }
+    return secretsForClone(source, repository, secrets);
 }
 
 Result<> revokeCertificates(const Project &project, Secrets &secrets, const QStringList &serials, const QDateTime &now)

@@ -22,6 +22,8 @@ inline constexpr int renewalDays = 180;
 /// Who has a key in a project with TLS: each host that runs PostgreSQL or etcd, by its name, and each pooler, as "pooler@HOST".
 [[nodiscard]] QStringList certificateHolders(const Project &project);
 [[nodiscard]] QString poolerHolder(const QString &host);
+/// The server of a backup host. Its certificate is never accepted from a client.
+[[nodiscard]] QString backupHolder(const QString &host);
 [[nodiscard]] QString hostOfHolder(const QString &holder);
 
 /// The holder whose key this one uses, according to the secrets or to its installed certificate. A pooler of an earlier release uses its
@@ -71,5 +73,9 @@ enum class AuthorityChange {
 [[nodiscard]] bool trustsPreviousAuthority(const Project &project, const QByteArray &authorities);
 /// True if step 1 of a rotation has replaced the host's certificate.
 [[nodiscard]] bool hasCertificateOfNextAuthority(const Secrets &secrets, const QString &host);
+
+/// What secretsForClone() returns. For a backup host, that includes a new certificate, which it admits for a week and etcd never does.
+[[nodiscard]] Result<Secrets> secretsToClone(const Project &source, int repository, Secrets secrets,
+                                             const QDateTime &now);
 
 } // namespace howdah

@@ -112,7 +112,8 @@ QStringList companyHolders(const Project &project)
 {
     QStringList holders = certificateHolders(project);
     holders.removeIf([&](const QString &holder) {
-        return holder == hostOfHolder(holder) && !project.findHost(holder)->has(Role::Postgres);
+        const QString host = hostOfHolder(holder);
+        return holder == host ? !project.findHost(host)->has(Role::Postgres) : holder == backupHolder(host);
     });
     return holders;
 }

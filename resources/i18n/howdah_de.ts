@@ -238,6 +238,10 @@
         <source>Load balancer</source>
         <translation>Load-Balancer</translation>
     </message>
+    <message>
+        <source>Backup</source>
+        <translation>Backup</translation>
+    </message>
 </context>
 <context>
     <name>ImportSummary</name>
@@ -324,6 +328,10 @@
     <message>
         <source>Backups</source>
         <translation>Backups</translation>
+    </message>
+    <message>
+        <source>backup host</source>
+        <translation>Backup-Host</translation>
     </message>
 </context>
 <context>
@@ -983,6 +991,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>not chosen yet</source>
         <translation>noch nicht gewählt</translation>
+    </message>
+    <message>
+        <source>on %1</source>
+        <translation>auf %1</translation>
     </message>
 </context>
 <context>
@@ -3925,6 +3937,30 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>Add an entry for %1 to /etc/fstab.</source>
         <translation>Tragen Sie %1 in /etc/fstab ein.</translation>
     </message>
+    <message>
+        <source>The next full backup will not fit on %1.</source>
+        <translation>Das nächste vollständige Backup passt nicht auf %1.</translation>
+    </message>
+    <message>
+        <source>Enlarge the disk or lower the retention, and deploy. Do not delete files in the repository.</source>
+        <translation>Vergrößern Sie die Festplatte oder verkürzen Sie die Aufbewahrung, und stellen Sie bereit. Löschen Sie keine Dateien im Repository.</translation>
+    </message>
+    <message>
+        <source>%1 has pgBackRest %2, but the backup host %3 has %4.</source>
+        <translation>%1 hat pgBackRest %2, der Backup-Host %3 aber %4.</translation>
+    </message>
+    <message>
+        <source>pgBackRest works only between equal versions, so this member can neither archive nor restore</source>
+        <translation>pgBackRest funktioniert nur zwischen gleichen Versionen, daher kann dieses Mitglied weder archivieren noch wiederherstellen</translation>
+    </message>
+    <message>
+        <source>Enlarge the disk or lower the retention, and deploy. When it is full, backups fail and WAL accumulates on the leader.</source>
+        <translation>Vergrößern Sie die Festplatte oder verkürzen Sie die Aufbewahrung, und stellen Sie bereit. Wenn sie voll ist, schlagen Backups fehl, und WAL sammelt sich auf dem Leader.</translation>
+    </message>
+    <message>
+        <source>The backup disk of %1 will be full within about %2.</source>
+        <translation>Die Backup-Festplatte von %1 ist spätestens in etwa %2 voll.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Amount</name>
@@ -3948,6 +3984,17 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>.</source>
         <comment>decimal mark</comment>
         <translation>,</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::BackupDiskText</name>
+    <message>
+        <source>%1 on %2 has %3 free; the backups need up to %4 more</source>
+        <translation>%1 auf %2 hat %3 frei; die Backups brauchen bis zu %4 mehr</translation>
+    </message>
+    <message>
+        <source>%1 on %2 has %3 free</source>
+        <translation>%1 auf %2 hat %3 frei</translation>
     </message>
 </context>
 <context>
@@ -6919,6 +6966,22 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>The member uses its old disk again. Find the process with fuser -vm, such as a restore test or an open copy, stop it, and deploy again.</source>
         <translation>Das Mitglied verwendet wieder seine alte Festplatte. Suchen Sie den Prozess mit fuser -vm, etwa einen Wiederherstellungstest oder eine geöffnete Kopie, beenden Sie ihn, und stellen Sie erneut bereit.</translation>
     </message>
+    <message>
+        <source>this host has pgBackRest %1, but the other one has %2</source>
+        <translation>dieser Host hat pgBackRest %1, der andere aber %2</translation>
+    </message>
+    <message>
+        <source>Install the same version on the members and on the backup host.</source>
+        <translation>Installieren Sie auf den Mitgliedern und dem Backup-Host dieselbe Version.</translation>
+    </message>
+    <message>
+        <source>the directory has the backups of another cluster: %1</source>
+        <translation>das Verzeichnis enthält die Backups eines anderen Clusters: %1</translation>
+    </message>
+    <message>
+        <source>Choose a path for this cluster alone, and move its backups there.</source>
+        <translation>Wählen Sie einen Pfad nur für diesen Cluster, und verschieben Sie seine Backups dorthin.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::Difference</name>
@@ -8607,10 +8670,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Die Backup-Einstellungen wurden nicht importiert: %1. Konfigurieren Sie im Abschnitt „backup“ einen S3-Bucket oder ein auf allen Hosts eingehängtes gemeinsames Dateisystem.</translation>
     </message>
     <message>
-        <source>Howdah does not support a dedicated repository host (%1)</source>
-        <translation>Howdah unterstützt keinen dedizierten Repository-Host (%1)</translation>
-    </message>
-    <message>
         <source>Howdah does not support repository type %1</source>
         <translation>Howdah unterstützt den Repository-Typ %1 nicht</translation>
     </message>
@@ -8853,6 +8912,18 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>Database %1 gets the owner %1 instead of the superuser.</source>
         <translation>Die Datenbank %1 erhält den Eigentümer %1 statt des Superusers.</translation>
+    </message>
+    <message>
+        <source>The members will reach the repository themselves, not through %1.</source>
+        <translation>Die Mitglieder erreichen das Repository selbst, nicht über %1.</translation>
+    </message>
+    <message>
+        <source>The repository host %1 was not imported, because it is also a member. Choose another repository.</source>
+        <translation>Der Repository-Host %1 wurde nicht importiert, weil er auch ein Mitglied ist. Wählen Sie ein anderes Repository.</translation>
+    </message>
+    <message>
+        <source>%1 is the backup host. While another cluster uses %2 there, set backup.path to a new directory.</source>
+        <translation>%1 ist der Backup-Host. Solange ein anderer Cluster dort %2 verwendet, setzen Sie backup.path auf ein neues Verzeichnis.</translation>
     </message>
 </context>
 <context>
@@ -9179,6 +9250,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The recovery kit of %1 is out of date: a secret that a rebuild requires has changed.</source>
         <translation>Das Wiederherstellungspaket vom %1 ist veraltet: Ein für den Neuaufbau nötiges Secret hat sich geändert.</translation>
+    </message>
+    <message>
+        <source>Keep the backup host %1 as it is. The deployment lets the new members read its backups.</source>
+        <translation>Lassen Sie den Backup-Host %1 unverändert. Die Bereitstellung lässt die neuen Mitglieder seine Backups lesen.</translation>
     </message>
 </context>
 <context>
@@ -14477,10 +14552,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>pgBackRest-Server</translation>
     </message>
     <message>
-        <source>Backups read the files of another replica, or of the leader.</source>
-        <translation>Backups lesen die Dateien eines anderen Replikats oder des Leaders.</translation>
-    </message>
-    <message>
         <source>Wait for a running backup</source>
         <translation>Auf ein laufendes Backup warten</translation>
     </message>
@@ -15340,6 +15411,62 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>Name the current one by its link in /dev/disk/by-id, or detach the others.</source>
         <translation>Geben Sie die aktuelle mit ihrem Link in /dev/disk/by-id an, oder trennen Sie die anderen.</translation>
     </message>
+    <message>
+        <source>a backup host</source>
+        <translation>einen Backup-Host</translation>
+    </message>
+    <message>
+        <source>Each cluster has its own server. Set backup.server_port to another port.</source>
+        <translation>Jeder Cluster hat seinen eigenen Server. Setzen Sie backup.server_port auf einen anderen Port.</translation>
+    </message>
+    <message>
+        <source>the disk for the backups is not mounted at %1 on %2</source>
+        <translation>die Festplatte für die Backups ist auf %2 nicht unter %1 eingehängt</translation>
+    </message>
+    <message>
+        <source>Run sudo mount %1 there.</source>
+        <translation>Führen Sie dort sudo mount %1 aus.</translation>
+    </message>
+    <message>
+        <source>Give the backups in %1 to the account %2</source>
+        <translation>Die Backups in %1 dem Konto %2 übergeben</translation>
+    </message>
+    <message>
+        <source>%1 on %2 is in use: it belongs to %3</source>
+        <translation>%1 auf %2 wird verwendet: Es gehört %3</translation>
+    </message>
+    <message>
+        <source>Set %1 to a directory for this cluster alone. If it has only this cluster&apos;s backups, and nothing else uses them, run sudo chown root %2 there instead.</source>
+        <translation>Setzen Sie %1 auf ein Verzeichnis nur für diesen Cluster. Wenn es nur die Backups dieses Clusters enthält und nichts anderes sie verwendet, führen Sie dort stattdessen sudo chown root %2 aus.</translation>
+    </message>
+    <message>
+        <source>pgBackRest would have version %1 on the backup host %2 and %3 on %4, but works only between equal versions</source>
+        <translation>pgBackRest hätte auf dem Backup-Host %2 die Version %1 und auf %4 die Version %3, funktioniert aber nur zwischen gleichen Versionen</translation>
+    </message>
+    <message>
+        <source>Install the same version on both hosts. In a running cluster, %1 brings all of them to the newest.</source>
+        <translation>Installieren Sie auf beiden Hosts dieselbe Version. In einem laufenden Cluster bringt %1 alle auf die neueste.</translation>
+    </message>
+    <message>
+        <source>Set up the backup host</source>
+        <translation>Backup-Host einrichten</translation>
+    </message>
+    <message>
+        <source>Stop admitting the members&apos; former certificates</source>
+        <translation>Die früheren Zertifikate der Mitglieder nicht mehr zulassen</translation>
+    </message>
+    <message>
+        <source>On a backup host, backups fail and WAL accumulates on the leader. On a member, backups read the files of another one.</source>
+        <translation>Auf einem Backup-Host schlagen Backups fehl, und WAL sammelt sich auf dem Leader. Auf einem Mitglied lesen Backups die Dateien eines anderen.</translation>
+    </message>
+    <message>
+        <source>pgBackRest would have version %1 on %2 but %3 on %4, and works only between equal versions</source>
+        <translation>pgBackRest hätte auf %2 die Version %1, auf %4 aber %3, und funktioniert nur zwischen gleichen Versionen</translation>
+    </message>
+    <message>
+        <source>To restore from them, follow the runbook of the present recovery kit.</source>
+        <translation>Folgen Sie zur Wiederherstellung dem Runbook des jetzigen Wiederherstellungspakets.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>
@@ -15906,6 +16033,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Writes are interrupted for a few seconds by a switchover from %1</source>
         <translation>Ein Switchover von %1 unterbricht Schreibzugriffe für einige Sekunden</translation>
+    </message>
+    <message>
+        <source>backups</source>
+        <translation>Backups</translation>
     </message>
 </context>
 <context>
@@ -17047,6 +17178,18 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>upgrade Howdah, or try this version on a test cluster first</source>
         <translation>aktualisieren Sie Howdah, oder erproben Sie diese Version zuerst auf einem Testcluster</translation>
+    </message>
+    <message>
+        <source>%1 has %2 for backups, which is less than half of a member&apos;s data disk</source>
+        <translation>%1 hat %2 für Backups, also weniger als die Hälfte der Datenfestplatte eines Mitglieds</translation>
+    </message>
+    <message>
+        <source>give the backup host a disk of at least %1</source>
+        <translation>geben Sie dem Backup-Host eine Festplatte mit mindestens %1</translation>
+    </message>
+    <message>
+        <source>%1 has %2 for backups</source>
+        <translation>%1 hat %2 für Backups</translation>
     </message>
 </context>
 <context>
@@ -18588,6 +18731,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>passphrase of the backup repository</source>
         <translation>Passphrase des Backup-Repositorys</translation>
+    </message>
+    <message>
+        <source>certificate for the backup host %1</source>
+        <translation>Zertifikat für den Backup-Host %1</translation>
     </message>
 </context>
 <context>
@@ -24892,6 +25039,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>took %1 out of service</source>
         <translation>außer Betrieb: %1</translation>
     </message>
+    <message>
+        <source>While %1 is down, backups fail, and WAL accumulates on the leader.</source>
+        <translation>Solange %1 ausgefallen ist, schlagen Backups fehl, und WAL sammelt sich auf dem Leader.</translation>
+    </message>
+    <message>
+        <source>The backup host no longer serves them. To restore one, use the recovery kit or its runbook.</source>
+        <translation>Der Backup-Host liefert sie nicht mehr aus. Verwenden Sie zur Wiederherstellung das Wiederherstellungspaket oder sein Runbook.</translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -25362,10 +25517,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 has no role</source>
         <translation>%1 hat keine Rolle</translation>
-    </message>
-    <message>
-        <source>Assign the postgres, etcd or haproxy role, or remove the host.</source>
-        <translation>Weisen Sie die Rolle postgres, etcd oder haproxy zu oder entfernen Sie den Host.</translation>
     </message>
     <message>
         <source>Paste the contents of the repository&apos;s .sources (deb822) or .repo file.</source>
@@ -26900,10 +27051,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>das Projekt gibt nicht an, wo Backups gespeichert werden</translation>
     </message>
     <message>
-        <source>Set backup.type to s3, azure, sftp or posix, or to none for a cluster without backups.</source>
-        <translation>Setzen Sie backup.type auf s3, azure, sftp oder posix, oder auf none für einen Cluster ohne Backups.</translation>
-    </message>
-    <message>
         <source>the project does not say how you are notified of problems</source>
         <translation>das Projekt gibt nicht an, wie Sie über Probleme benachrichtigt werden</translation>
     </message>
@@ -26934,6 +27081,62 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Give the database another owner, or give a user access to it.</source>
         <translation>Geben Sie der Datenbank einen anderen Eigentümer, oder geben Sie einem Benutzer Zugriff darauf.</translation>
+    </message>
+    <message>
+        <source>Set backup.type to s3, host, azure, sftp or posix, or to none for a cluster without backups.</source>
+        <translation>Setzen Sie backup.type auf s3, host, azure, sftp oder posix, oder auf none für einen Cluster ohne Backups.</translation>
+    </message>
+    <message>
+        <source>Assign the postgres, etcd, haproxy or backup role, or remove the host.</source>
+        <translation>Weisen Sie die Rolle postgres, etcd, haproxy oder backup zu, oder entfernen Sie den Host.</translation>
+    </message>
+    <message>
+        <source>%1 is a member, so it would lose its backups together with its data</source>
+        <translation>%1 ist ein Mitglied und würde seine Backups zusammen mit seinen Daten verlieren</translation>
+    </message>
+    <message>
+        <source>Give the role backup to a load balancer, or to a host of its own.</source>
+        <translation>Geben Sie die Rolle backup einem Load-Balancer oder einem eigenen Host.</translation>
+    </message>
+    <message>
+        <source>%1 is a system directory or a mount point</source>
+        <translation>%1 ist ein Systemverzeichnis oder ein Einhängepunkt</translation>
+    </message>
+    <message>
+        <source>Specify a directory for this cluster alone, such as /backup/%1.</source>
+        <translation>Geben Sie ein Verzeichnis nur für diesen Cluster an, etwa /backup/%1.</translation>
+    </message>
+    <message>
+        <source>Specify the address of the source&apos;s backup host.</source>
+        <translation>Geben Sie die Adresse des Backup-Hosts der Quelle an.</translation>
+    </message>
+    <message>
+        <source>the repository has no backup host</source>
+        <translation>das Repository hat keinen Backup-Host</translation>
+    </message>
+    <message>
+        <source>%1 stores backups, but is not a host with the role backup</source>
+        <translation>%1 speichert Backups, ist aber kein Host mit der Rolle backup</translation>
+    </message>
+    <message>
+        <source>Name a host that has the role backup, or choose another repository.</source>
+        <translation>Nennen Sie einen Host mit der Rolle backup, oder wählen Sie ein anderes Repository.</translation>
+    </message>
+    <message>
+        <source>a backup host requires the cluster&apos;s certificates</source>
+        <translation>ein Backup-Host erfordert die Zertifikate des Clusters</translation>
+    </message>
+    <message>
+        <source>Turn on security.tls, or choose another repository.</source>
+        <translation>Schalten Sie security.tls ein, oder wählen Sie ein anderes Repository.</translation>
+    </message>
+    <message>
+        <source>a standby site cannot be used with a backup host: each site must read the other&apos;s backups, and a backup host admits only the members of its own cluster</source>
+        <translation>ein Standby-Standort ist mit einem Backup-Host nicht möglich: Jeder Standort muss die Backups des anderen lesen, und ein Backup-Host lässt nur die Mitglieder seines eigenen Clusters zu</translation>
+    </message>
+    <message>
+        <source>Use an S3, Azure or SFTP repository, or a shared directory, at both sites.</source>
+        <translation>Verwenden Sie an beiden Standorten ein S3-, Azure- oder SFTP-Repository oder ein gemeinsames Verzeichnis.</translation>
     </message>
 </context>
 <context>
@@ -27827,6 +28030,45 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::BackupHostFields</name>
+    <message>
+        <source>Choose a host</source>
+        <translation>Host wählen</translation>
+    </message>
+    <message>
+        <source>Backup host</source>
+        <translation>Backup-Host</translation>
+    </message>
+    <message>
+        <source>Any host that is not a member. Add one on the Hosts step.</source>
+        <translation>Jeder Host, der kein Mitglied ist. Fügen Sie einen im Schritt „Hosts“ hinzu.</translation>
+    </message>
+    <message>
+        <source>Disk</source>
+        <translation>Festplatte</translation>
+    </message>
+    <message>
+        <source>Choose the backup host</source>
+        <translation>Backup-Host wählen</translation>
+    </message>
+    <message>
+        <source>Choose the backup disk</source>
+        <translation>Backup-Festplatte wählen</translation>
+    </message>
+    <message>
+        <source>Use as mounted</source>
+        <translation>Wie eingehängt verwenden</translation>
+    </message>
+    <message>
+        <source>Use %1 as mounted (%2 free)</source>
+        <translation>%1 wie eingehängt verwenden (%2 frei)</translation>
+    </message>
+    <message>
+        <source>Format %1 (%2)</source>
+        <translation>%1 formatieren (%2)</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::BackupModel</name>
     <message>
         <source>pgBackRest found page checksum errors</source>
@@ -28140,6 +28382,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Start from the backups of a cluster that no longer runs</source>
         <translation>Aus den Backups eines stillgelegten Clusters starten</translation>
+    </message>
+    <message>
+        <source>If all members are lost</source>
+        <translation>Wenn alle Mitglieder verloren sind</translation>
+    </message>
+    <message>
+        <source>The backup host has all data except about the last minute of WAL. If it is at the same site, it may be lost too.</source>
+        <translation>Der Backup-Host hat alle Daten bis auf etwa die letzte Minute WAL. Steht er am selben Standort, kann er ebenfalls verloren gehen.</translation>
     </message>
 </context>
 <context>
@@ -29079,6 +29329,18 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 waiting for locks</source>
         <translation>%1 warten auf Sperren</translation>
+    </message>
+    <message>
+        <source>%1, %2 free</source>
+        <translation>%1, %2 frei</translation>
+    </message>
+    <message>
+        <source>%1 is out of service</source>
+        <translation>%1 ist außer Betrieb</translation>
+    </message>
+    <message>
+        <source>%1 is unreachable</source>
+        <translation>%1 ist nicht erreichbar</translation>
     </message>
 </context>
 <context>
@@ -31755,6 +32017,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>can be promoted</source>
         <translation>kann Leader werden</translation>
+    </message>
+    <message>
+        <source>Backup host</source>
+        <translation>Backup-Host</translation>
     </message>
 </context>
 <context>
@@ -36668,10 +36934,6 @@ Nicht enthalten: %3.</translation>
         <translation>CA-Zertifikat auswählen</translation>
     </message>
     <message>
-        <source>The shared mount point on every PostgreSQL host, or the directory on the SFTP server.</source>
-        <translation>Der gemeinsame Einhängepunkt auf jedem PostgreSQL-Host oder das Verzeichnis auf dem SFTP-Server.</translation>
-    </message>
-    <message>
         <source>Encryption</source>
         <translation>Verschlüsselung</translation>
     </message>
@@ -37002,6 +37264,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Choose where backups are stored</source>
         <translation>Speicherort der Backups wählen</translation>
+    </message>
+    <message>
+        <source>The shared mount point on every PostgreSQL host, or the directory on the backup host or SFTP server.</source>
+        <translation>Der gemeinsame Einhängepunkt auf jedem PostgreSQL-Host oder das Verzeichnis auf dem Backup-Host oder SFTP-Server.</translation>
+    </message>
+    <message>
+        <source>A backup host</source>
+        <translation>Ein Backup-Host</translation>
     </message>
 </context>
 <context>

@@ -29,6 +29,8 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
         before->settings.reset();
     if (!facts.health && !(facts.live && facts.live->inRecovery))
         facts.health = before->health;
+    if (facts.directorySizes.isEmpty())
+        facts.directorySizes = before->directorySizes;
     if (facts.dataParts.empty()) {
         facts.dataParts = before->dataParts;
         facts.partialCopies = before->partialCopies;

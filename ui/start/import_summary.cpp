@@ -18,6 +18,7 @@ QString roleWord(Role role)
     switch (role) {
     case Role::Postgres: return QStringLiteral("PostgreSQL");
     case Role::Etcd: return QStringLiteral("etcd");
+    case Role::Backup: return Words::tr("backup host");
     case Role::Haproxy: break;
     }
     return Words::tr("load balancer");

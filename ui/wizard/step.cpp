@@ -153,6 +153,8 @@ QString backupsLine(const BackupSettings &backup)
         return QStringLiteral("Azure: ") + backup.azure.container;
     if (backup.type == RepositoryType::Sftp)
         return QStringLiteral("SFTP: ") + backup.sftp.host;
+    if (backup.type == RepositoryType::Host)
+        return Text::tr("on %1").arg(backup.host.name);
     if (backup.type == RepositoryType::Posix)
         return backup.path;
     return backup.isDeclined ? Text::tr("none") : Text::tr("not chosen yet");

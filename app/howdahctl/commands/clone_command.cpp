@@ -10,6 +10,7 @@
 #include "core/project/clone/clone_source.h"
 #include "core/project/file/project_file.h"
 #include "core/project/target/recovery_target.h"
+#include "core/tls/cluster_certificates.h"
 #include "core/workflow/restore/clone/clone_effects.h"
 
 #include <QFile>
@@ -122,7 +123,8 @@ Result<Secrets> CloneCommand::readSourceSecrets(const Project &source) const
     CommonOptions options = common_;
     options.secretsFile = sourceSecretsFile_;
     const Result<Secrets> stored = secretsAtHand(options, source.id)->load(source.id);
-    Result<Secrets> secrets = stored ? secretsForClone(source, repository_, *stored) : stored;
+    Result<Secrets> secrets =
+        stored ? secretsToClone(source, repository_, *stored, QDateTime::currentDateTimeUtc()) : stored;
     if (!secrets && sourceSecretsFile_.isEmpty())
         secrets.error().hint = QStringLiteral("name the source's secrets file with --source-secrets");
     return secrets;

@@ -117,7 +117,8 @@ Result<> applyNewHosts(Project &project, const std::vector<std::string> &hosts, 
         const QString place = value.section(QLatin1Char('='), 0, 0);
         const QString mountPoint = place.section(QLatin1Char(':'), 1);
         Host *host = kitHostNamed(project, place.section(QLatin1Char(':'), 0, 0));
-        if (host == nullptr || !value.contains(QLatin1Char('=')) || !project.disks.mountPoints.contains(mountPoint))
+        if (host == nullptr || !value.contains(QLatin1Char('='))
+            || !(project.disks.mountPoints + host->devices.keys()).contains(mountPoint))
             return invalid("--device", value, "HOST:MOUNT_POINT=DEVICE");
         host->devices.insert(mountPoint, value.section(QLatin1Char('='), 1));
     }

@@ -4,6 +4,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/alerts/alert_groups.h"
 #include "core/cluster/config/setting_text.h"
+#include "core/cluster/status/backup_disk.h"
 #include "core/cluster/status/cluster_operation.h"
 #include "core/cluster/status/next_backup.h"
 #include "core/cluster/status/restorable.h"
@@ -297,6 +298,10 @@ QString statusText(const Project &project, const ClusterStatus &status, bool isH
                                               .arg(QString::number(repository.number), locationText(repository))
                                         : QStringLiteral("Backups\n");
         text += repositoryLines(status.withOnlyRepository(repository.number));
+        for (const BackupDisk &disk : status.backupDisks) {
+            if (disk.repository == repository.number)
+                text += QStringLiteral("  %1\n").arg(backupDiskText(disk));
+        }
     }
     if (const QDateTime next = nextBackup(project, facts.value(status.leader)); next.isValid())
         text += QStringLiteral("  next scheduled backup: %1\n").arg(next.toString(Qt::ISODate));

@@ -4,6 +4,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/status/member_detail.h"
 #include "core/cluster/status/restore_reserve.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <QSet>
@@ -92,6 +93,11 @@ std::vector<Disk> disksOf(const Project &project, const Host &host, const HostFa
         add(mountOf(etcdDataParent(project), facts), {},
             AlertText::tr("Free space or enlarge the disk; when it is full, this etcd member stops and no longer "
                           "counts toward quorum."));
+    for (const Repository &repository : repositoriesOn(project, host))
+        add(mountOf(repository.path, facts), {},
+            byDeploying(
+                AlertText::tr("Enlarge the disk or lower the retention, and deploy. When it is full, backups fail and "
+                              "WAL accumulates on the leader.")));
     for (const char *path : {"/", "/var", "/var/log"})
         add(mountOf(QLatin1String(path), facts), {},
             AlertText::tr(

@@ -50,6 +50,7 @@ std::optional<OperationReach> reachThatCauses(AlertKind kind)
     case QuorumWeak:
     case StoreSilent:
     case OutdatedPatroni:
+    case BackupVersion:
     case SiteOutdated:
     case OutdatedCode: return OperationReach::Hosts;
     default: break;

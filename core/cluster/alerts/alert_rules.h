@@ -134,6 +134,7 @@ void addBackupAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< W
 void addForRepository(const Project &project, int number, const std::vector<Alert> &own, std::vector<Alert> &found);
 void addConnections(const AlertSight &sight,
                     std::vector<Alert> &found); ///< does a client get in, and for how much longer?
+void addBackupHostAlerts(const AlertInput &input, std::vector<Alert> &found);
 void addDisks(const AlertSight &sight, std::vector<Alert> &found);
 void addHostAlerts(const AlertSight &sight, std::vector<Alert> &found); ///< clocks, certificates, hosts not reached
 /// Replaces the alerts in `found` about hosts that are out of service, joining or leaving.

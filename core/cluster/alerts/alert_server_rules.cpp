@@ -3,6 +3,7 @@
 #include "core/cluster/status/member_detail.h"
 #include "core/facts/host/fstab.h"
 #include "core/facts/postgres/other_servers.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 
 #include <algorithm>
@@ -46,9 +47,13 @@ void addDisksNotAtBoot(const Project &project, const Host &host, const HostFacts
     if (const Mount *etcd = mountOf(etcdDataParent(project), facts);
         etcd != nullptr && host.has(Role::Etcd) && std::ranges::count(mounts, etcd->target, &Mount::target) == 0)
         mounts.push_back(*etcd);
+    for (const Repository &repository : repositoriesOn(project, host)) {
+        if (const Mount *own = mountOf(repository.path, facts);
+            own != nullptr && std::ranges::count(mounts, own->target, &Mount::target) == 0)
+            mounts.push_back(*own);
+    }
     for (const Mount &mount : mounts) {
-        const bool isManaged =
-            project.disks.mode == DiskMode::FormatAndMount && project.disks.mountPoints.contains(mount.target);
+        const bool isManaged = formattedMountPoints(project, host).contains(mount.target);
         const bool needsEntry =
             isManaged || (mount.needsFstab && mount.source.startsWith(u"/dev/") && mount.target != u"/");
         if (!needsEntry || !fstabSource(mount.target, facts).isEmpty())

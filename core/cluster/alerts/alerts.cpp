@@ -107,6 +107,7 @@ std::vector<Alert> alertsOf(const AlertInput &input, const std::vector<Alert> *b
         addBalancers(sight, found);
         addPoolerAlerts(sight, found);
         addVirtualIpAlerts(sight, found);
+        addBackupHostAlerts(input, found);
         addBackupAlerts(sight, found);
         addRestoreAlerts(sight, found);
         addRestoreTestAlerts(sight, found);

@@ -90,6 +90,8 @@ enum class AlertKind {
     RepositoryUnreadable,
     DiskFilling,
     RestoreSpace,
+    BackupSpace,
+    BackupVersion,
     ClockSkew,
     CertificateEnds,
     CertificateUnrevoked,

@@ -112,7 +112,7 @@ bool takeRepository(RepositorySettings &backup, const QMap<QString, QString> &op
                                                      {QStringLiteral("azure"), RepositoryType::Azure},
                                                      {QStringLiteral("sftp"), RepositoryType::Sftp}};
     const QString type = options.value(QStringLiteral("type"), QStringLiteral("posix"));
-    if (options.isEmpty() || !types.contains(type))
+    if (options.isEmpty() || !types.contains(type) || options.value(QStringLiteral("host-type")) == u"tls")
         return false;
     backup.type = types.value(type);
     backup.path = options.value(QStringLiteral("path"), backup.path);

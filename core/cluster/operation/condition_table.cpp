@@ -34,6 +34,7 @@ ConditionRow conditionRow(AlertKind kind)
     case ReplayPaused:
     case DamagedData:
     case DiskFilling:
+    case BackupVersion:
     case Watchdog: return {Warn, Allow, Allow, Allow, Allow};
     case Network:
     case Archiving:
@@ -55,7 +56,7 @@ ConditionRow conditionRow(AlertKind kind)
     case VirtualIpMissing: case VirtualIpDuplicate: case KeepalivedDown: case CommitsStalled: case MemberCheck:
     case ConsumerDisconnected: case ScheduledSwitchover: case SiteUnconfirmed: case SiteDetached: case SiteSwitch:
     case SiteDisconnected: case SiteApi: case SiteOutdated: case SiteLag: case NoSynchronousStandby: case CommitsLost:
-    case OutOfService: case HostJoining: case HostLeaving:
+    case OutOfService: case HostJoining: case HostLeaving: case BackupSpace:
     case SessionsBlocked: case StatementsFailing: case NoReaders: case SecurityUpdate: case CertificateUnrevoked:
         break;
         // clang-format on

@@ -1,5 +1,6 @@
 #include "core/cluster/status/cluster_status.h"
 
+#include "core/cluster/status/backup_disk.h"
 #include "core/cluster/status/following.h"
 #include "core/cluster/status/local_commits.h"
 #include "core/cluster/status/member_detail.h"
@@ -422,6 +423,7 @@ ClusterStatus clusterStatus(const Project &project, const ClusterFacts &facts)
         markUnreadMembers(status, facts);
     status.site = siteStatus(project, facts);
     addRepositoryStatus(status, project, facts);
+    addBackupDisks(status, project, facts);
     addMembersNotInProject(status, project, list.value(QLatin1String("members")).toArray());
     std::stable_sort(status.certificates.begin(), status.certificates.end(),
                      [](const CertificateStatus &a, const CertificateStatus &b) { return a.until < b.until; });

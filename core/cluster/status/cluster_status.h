@@ -128,6 +128,17 @@ struct RepositoryStatus {
     QString archivedTo{};
 };
 
+/// The file system of a repository on a backup host.
+struct BackupDisk {
+    int repository = 1;
+    QString host;
+    QString mount;
+    qint64 size = 0; ///< bytes
+    qint64 available = 0;
+    qint64 needed = 0;             ///< how much the repository will grow before backups expire
+    std::optional<int> daysLeft{}; ///< if that does not fit, and the growth is known
+};
+
 enum class RestoreTestResult { Passed, Failed, Skipped };
 
 /// What a restore test has measured. The WAL's figures can be those of an earlier test that had more.
@@ -218,6 +229,7 @@ struct ClusterStatus {
     /// The lag that raises an alert: maximum_lag_on_failover, or the project's value while that has no limit.
     qint64 lagLimit = PatroniSettings().maximumLagOnFailover;
     std::vector<HostAbsence> absences{};
+    std::vector<BackupDisk> backupDisks{};
 
     /// Null for a host that is expected to serve.
     [[nodiscard]] const HostAbsence *absenceOf(const QString &host) const;

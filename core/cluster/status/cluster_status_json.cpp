@@ -115,6 +115,20 @@ QJsonArray repositoriesJson(const ClusterStatus &status)
     return all;
 }
 
+QJsonArray backupDisksJson(const std::vector<BackupDisk> &disks)
+{
+    QJsonArray all;
+    for (const BackupDisk &disk : disks)
+        all.append(QJsonObject{{"repository", disk.repository},
+                               {"host", disk.host},
+                               {"mount", disk.mount},
+                               {"size_bytes", disk.size},
+                               {"free_bytes", disk.available},
+                               {"needed_bytes", disk.needed},
+                               {"days_left", disk.daysLeft ? QJsonValue(*disk.daysLeft) : QJsonValue()}});
+    return all;
+}
+
 QJsonArray backupsJson(const std::vector<BackupStatus> &backups)
 {
     QJsonArray list;
@@ -179,6 +193,7 @@ QJsonObject toJson(const ClusterStatus &status)
                        {QStringLiteral("restore_tests"), toJson(status.restoreTests)},
                        {QStringLiteral("restore_estimates"), restoreEstimatesJson(status)},
                        {QStringLiteral("certificates"), certificates},
+                       {QStringLiteral("backup_disks"), backupDisksJson(status.backupDisks)},
                        {QStringLiteral("absent_hosts"), toJson(status.absences)},
                        {QStringLiteral("unreachable"), QJsonArray::fromStringList(status.unreachable)}};
 }

@@ -26,4 +26,14 @@ void parseDataParts(const QByteArray &body, HostFacts &facts)
     }
 }
 
+QMap<QString, qint64> parseDirectorySizes(const QByteArray &body)
+{
+    QMap<QString, qint64> sizes;
+    for (const QByteArray &line : body.split('\n')) {
+        if (const qsizetype tab = line.indexOf('\t'); tab > 0)
+            sizes.insert(text(line.mid(tab + 1)), std::clamp<qint64>(line.left(tab).toLongLong(), 0, qint64{1} << 52));
+    }
+    return sizes;
+}
+
 } // namespace howdah

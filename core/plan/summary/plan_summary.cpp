@@ -12,6 +12,7 @@
 #include "core/project/availability/expected_failover.h"
 #include "core/project/availability/patroni_keys.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/backup_host.h"
 #include "core/project/repositories.h"
 #include "core/project/site/peer_site.h"
 #include "core/project/validation.h"
@@ -28,6 +29,7 @@ QString productOf(Role role)
     switch (role) {
     case Role::Postgres: return QStringLiteral("PostgreSQL");
     case Role::Etcd: return QStringLiteral("etcd");
+    case Role::Backup: return SummaryText::tr("backups");
     case Role::Haproxy: break;
     }
     return QStringLiteral("HAProxy");
@@ -131,9 +133,9 @@ std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
 {
     const Project &project = context.project;
     std::vector<DiskToFormat> disks;
-    if (project.disks.mode != DiskMode::FormatAndMount)
-        return disks;
-    for (const Host *host : project.withRole(Role::Postgres)) {
+    std::vector<const Host *> hosts = project.withRole(Role::Postgres);
+    std::ranges::copy(project.withRole(Role::Backup), std::back_inserter(hosts));
+    for (const Host *host : hosts) {
         const HostFacts &facts = context.factsOf(*host);
         for (const DiskMove &move : diskMoves(context, *host)) {
             if (const BlockDevice *device = facts.device(move.to.device);
@@ -141,7 +143,7 @@ std::vector<DiskToFormat> disksToFormat(const PlanContext &context)
                 disks.push_back(
                     {host->name, device->path, device->size, move.to.type, move.to.mountPoint, !device->isBlank()});
         }
-        for (const QString &mountPoint : project.disks.mountPoints) {
+        for (const QString &mountPoint : formattedMountPoints(project, *host)) {
             const MountedFilesystem wanted = wantedFilesystem(project, *host, facts, mountPoint);
             if (const BlockDevice *device = wanted.deviceToFormat(facts))
                 disks.push_back({host->name, device->path, device->size, wanted.type, mountPoint, !device->isBlank()});

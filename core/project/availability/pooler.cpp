@@ -1,9 +1,8 @@
 #include "core/project/availability/pooler.h"
 
 #include "core/project/cluster_paths.h"
+#include "core/project/system_account.h"
 #include "core/project/tls_names.h"
-
-#include <QCryptographicHash>
 
 namespace howdah {
 
@@ -75,10 +74,7 @@ QString poolerClientCertificatePath(const Project &project)
 
 QString poolerAccount(const Project &project)
 {
-    constexpr qsizetype longest = 32;
-    const QString name = QStringLiteral("pooler-") + project.cluster;
-    const QByteArray digest = QCryptographicHash::hash(name.toUtf8(), QCryptographicHash::Sha256).toHex().left(8);
-    return name.size() <= longest ? name : name.left(longest - digest.size()) + QString::fromLatin1(digest);
+    return systemAccount(QStringLiteral("pooler-") + project.cluster);
 }
 
 // Below the TLS directory, no copy of a replaced file is kept.

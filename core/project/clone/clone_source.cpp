@@ -35,7 +35,8 @@ Result<> requireSeparateClusters(const Project &project, const Project &source)
             CloneText::tr("the clone and its source have the same project id, so they would share their secrets"),
             CloneText::tr("Create a new project for the clone instead of copying the source's file.")));
     for (const Host &host : project.hosts) {
-        if (const Host *other = hostOfSource(project, host, source))
+        if (const Host *other = hostOfSource(project, host, source);
+            other != nullptr && host.roles != std::set{Role::Backup})
             return fail(refusal("clone-conflict",
                                 CloneText::tr("host %1 (%2) is host %3 of the source cluster %4")
                                     .arg(host.name, host.address, other->name, source.cluster),
@@ -89,8 +90,13 @@ bool isClone(const Project &project)
 
 Repository sourceRepository(const Project &project)
 {
-    return {project.backup.source.repository, 1, QStringLiteral("backup.source"), sourceSecretPrefix,
-            QStringLiteral("/run/postgresql/howdah-source-%1/pgbackrest").arg(project.cluster)};
+    return {project.backup.source.repository,
+            1,
+            QStringLiteral("backup.source"),
+            sourceSecretPrefix,
+            QStringLiteral("/run/postgresql/howdah-source-%1/pgbackrest").arg(project.cluster),
+            project.backup.source.cluster,
+            true};
 }
 
 bool isSourceSecret(const QString &name)
@@ -119,14 +125,7 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
                         .arg(source.cluster, QString::number(version), QString::number(project.postgres.version)),
                     CloneText::tr("Set postgres.version to %1 in the clone.").arg(version)));
 
-    RepositorySettings location; // retention and schedules do not apply
-    location.type = chosen.type;
-    location.s3 = chosen.type == RepositoryType::S3 ? chosen.s3 : S3Settings();
-    location.azure = chosen.type == RepositoryType::Azure ? chosen.azure : AzureSettings();
-    location.sftp = chosen.type == RepositoryType::Sftp ? chosen.sftp : SftpSettings();
-    location.path = chosen.path;
-    location.encrypt = chosen.encrypt;
-    project.backup.source = {source.cluster, location, target};
+    project.backup.source = {source.cluster, onlyLocation(chosen), target};
     project.backup.startFromBackup = false;
     if (version != 0)
         project.postgres.version = version;
@@ -139,7 +138,8 @@ Result<Project> asCloneOf(Project project, const Project &source, int repository
 Result<QMap<QString, Secret>> secretsForClone(const Project &source, int repository,
                                               const QMap<QString, Secret> &sourceSecrets)
 {
-    const Repository chosen = repositoryOf(source, repository);
+    Repository chosen = repositoryOf(source, repository);
+    chosen.isOfOtherCluster = true;
     QMap<QString, Secret> secrets;
     for (const RequiredSecret &required : repositorySecrets(chosen, true)) {
         const Secret value = sourceSecrets.value(required.name);

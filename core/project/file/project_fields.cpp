@@ -234,13 +234,22 @@ Fields locationFields(RepositorySettings &repository)
     using enum RepositoryType;
     return {
         {"type",
-         oneOf(repository.type, {{"none", None}, {"s3", S3}, {"posix", Posix}, {"azure", Azure}, {"sftp", Sftp}})},
+         oneOf(repository.type,
+               {{"none", None}, {"s3", S3}, {"posix", Posix}, {"azure", Azure}, {"sftp", Sftp}, {"host", Host}})},
         {"s3", fieldsOf(repository.s3)},
         {"azure", fieldsOf(repository.azure)},
         {"sftp", fieldsOf(repository.sftp)},
+        {"host", &repository.host.name},
         {"path", &repository.path},
         {"encrypt", &repository.encrypt},
     };
+}
+
+Fields peerLocationFields(RepositorySettings &repository)
+{
+    Fields fields = locationFields(repository);
+    std::erase_if(fields, [](const Field &field) { return QLatin1String(field.key) == u"host"; });
+    return fields;
 }
 
 Fields scheduleFields(RepositorySettings &repository)
@@ -258,6 +267,8 @@ Fields fieldsOf(CloneSource &source)
 {
     using enum TargetKind;
     const Fields own{
+        {"host_address", &source.repository.host.address},
+        {"host_port", &source.repository.host.port},
         {"cluster", &source.cluster},
         {"target_type",
          oneOf(source.target.kind,
@@ -400,8 +411,8 @@ Fields fieldsOf(PeerSite &site)
         {"networks", &site.networks},
         {"virtual_ip", &site.virtualIp},
         {"company_certificates", &site.companyCertificates},
-        {"backup", locationFields(site.repository)},
-        {"second_backup", locationFields(site.secondRepository)},
+        {"backup", peerLocationFields(site.repository)},
+        {"second_backup", peerLocationFields(site.secondRepository)},
     };
 }
 

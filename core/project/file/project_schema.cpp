@@ -3,7 +3,6 @@
 #include "core/base/overloaded.h"
 #include "core/project/file/field.h"
 #include "core/project/file/project_file.h"
-#include "core/project/services.h"
 
 #include <QJsonArray>
 
@@ -46,10 +45,8 @@ QJsonObject choiceSchema(const Field::Choice &choice)
 QJsonObject rolesSchema()
 {
     QJsonArray names;
-    for (const ClusterService &service : clusterServices()) {
-        if (service.role)
-            names << name(*service.role);
-    }
+    for (const Role role : allRoles)
+        names << name(role);
     return listSchema({{"enum", names}});
 }
 

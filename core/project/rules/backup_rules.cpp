@@ -71,19 +71,20 @@ void checkSecondRepository(const Project &project, Findings &findings)
     if (!hasSecond)
         return;
     // pgBackRest would take one repository inside another for files that do not belong there.
-    RepositorySettings atFirstPath = backup.second;
+    const Repository first = repositoryOf(project, 1);
+    RepositorySettings atFirstPath = repositoryOf(project, 2);
     atFirstPath.path = backup.path;
     const auto isInside = [](const QString &path, const QString &parent) {
         return isBelowOrEqual(path, parent + QStringLiteral("/archive"))
                || isBelowOrEqual(path, parent + QStringLiteral("/backup"));
     };
-    const bool isNested = isSameLocation(backup, atFirstPath)
+    const bool isNested = isSameLocation(first, atFirstPath)
                           && (isInside(backup.path, backup.second.path) || isInside(backup.second.path, backup.path));
     if (backup.type == RepositoryType::None)
         findings.problem("second-repository", QStringLiteral("backup.second.type"),
                          Text::tr("the project has a second repository but no first one"),
                          Text::tr("Move the settings of backup.second to backup."));
-    else if (isSameLocation(backup, backup.second) || isNested)
+    else if (isSameLocation(first, repositoryOf(project, 2)) || isNested)
         findings.problem("second-repository", QStringLiteral("backup.second.path"),
                          Text::tr("the second repository is in the same location as the first"),
                          Text::tr("Use another store, preferably at another site or provider."));
@@ -159,7 +160,7 @@ void checkBackup(const Project &project, Findings &findings)
         findings.problem(
             backupUnansweredRule, QStringLiteral("backup.type"),
             Text::tr("the project does not say where backups are stored"),
-            Text::tr("Set backup.type to s3, azure, sftp or posix, or to none for a cluster without backups."));
+            Text::tr("Set backup.type to s3, host, azure, sftp or posix, or to none for a cluster without backups."));
         return;
     }
     if (backup.type == RepositoryType::None) {

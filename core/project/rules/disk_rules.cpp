@@ -18,20 +18,25 @@ bool isDeviceName(const QString &device)
            && (!device.startsWith(QLatin1Char('/')) || device.startsWith(QLatin1String("/dev/")));
 }
 
+void checkMountPoint(const QString &point, const QString &field, Findings &findings)
+{
+    if (isSystemPath(point))
+        findings.problem("mount-point", field, Text::tr("%1 is a system directory").arg(point),
+                         Text::tr("Use a dedicated directory, such as /data1."));
+    else if (!isPlainPath(point))
+        findings.problem("mount-point", field, Text::tr("\"%1\" is not a valid absolute path").arg(point),
+                         Text::tr("Start the path with / and use only letters, digits, dots, dashes and "
+                                  "underscores, with no trailing /."));
+}
+
 void checkMountPoints(const Project &project, Findings &findings)
 {
     const QStringList &points = project.disks.mountPoints;
     for (qsizetype i = 0; i < points.size(); ++i) {
         const QString field = QStringLiteral("disks.mount_points[%1]").arg(i);
         const QString &point = points[i];
-        if (isSystemPath(point))
-            findings.problem("mount-point", field, Text::tr("%1 is a system directory").arg(point),
-                             Text::tr("Use a dedicated directory, such as /data1."));
-        else if (!isPlainPath(point))
-            findings.problem("mount-point", field, Text::tr("\"%1\" is not a valid absolute path").arg(point),
-                             Text::tr("Start the path with / and use only letters, digits, dots, dashes and "
-                                      "underscores, with no trailing /."));
-        else if (points.indexOf(point) < i)
+        checkMountPoint(point, field, findings);
+        if (points.indexOf(point) < i)
             findings.problem("mount-point-unique", field, Text::tr("%1 is listed twice").arg(point),
                              Text::tr("Remove one of the two."));
     }
@@ -45,7 +50,9 @@ void checkDevices(const Project &project, Findings &findings)
         QMap<QString, QString> used;
         for (auto it = host.devices.begin(); it != host.devices.end(); ++it) {
             const QString entry = field + QLatin1Char('.') + it.key();
-            if (!project.disks.mountPoints.contains(it.key()))
+            if (host.has(Role::Backup))
+                checkMountPoint(it.key(), entry, findings);
+            else if (!project.disks.mountPoints.contains(it.key()))
                 findings.problem("device-mount-point", entry,
                                  Text::tr("%1 has a device for %2, which is not a mount point in the project")
                                      .arg(host.name, it.key()),
@@ -77,7 +84,7 @@ void checkWipePermissions(const Project &project, Findings &findings)
         const WipePermission &permission = project.disks.allowWipe[i];
         const QString field = QStringLiteral("disks.allow_wipe[%1]").arg(i);
         const Host *host = project.findHost(permission.host);
-        if (host == nullptr || !host->has(Role::Postgres))
+        if (host == nullptr || !(host->has(Role::Postgres) || host->has(Role::Backup)))
             findings.problem("wipe-host", field + QStringLiteral(".host"),
                              Text::tr("\"%1\" is not a PostgreSQL host in the project").arg(permission.host),
                              Text::tr("Specify a PostgreSQL host, or remove the entry."));

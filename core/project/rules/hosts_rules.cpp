@@ -133,7 +133,12 @@ void checkHosts(const Project &project, Findings &findings)
         const QString path = QStringLiteral("hosts[%1]").arg(i);
         if (host.roles.empty())
             findings.problem("host-roles", path + QStringLiteral(".roles"), Text::tr("%1 has no role").arg(host.name),
-                             Text::tr("Assign the postgres, etcd or haproxy role, or remove the host."));
+                             Text::tr("Assign the postgres, etcd, haproxy or backup role, or remove the host."));
+        if (host.has(Role::Backup) && host.has(Role::Postgres))
+            findings.problem(
+                "host-roles", path + QStringLiteral(".roles"),
+                Text::tr("%1 is a member, so it would lose its backups together with its data").arg(host.name),
+                Text::tr("Give the role backup to a load balancer, or to a host of its own."));
         checkSsh(host.ssh, path + QStringLiteral(".ssh"), findings);
         checkAdopt(host, path + QStringLiteral(".adopt"), findings);
         checkTags(host, path + QStringLiteral(".tags"), findings);

@@ -149,6 +149,34 @@ void checkSftp(const Repository &repository, Findings &findings)
     checkStorePort(repository.key("sftp.port"), sftp.port, findings);
 }
 
+void checkBackupHost(const Project &project, const Repository &repository, Findings &findings)
+{
+    const Host *host = project.findHost(repository.host.name);
+    if (isSystemPath(repository.path) || (host != nullptr && host->devices.contains(repository.path)))
+        findings.problem(
+            "backup-path", repository.key("path"),
+            Text::tr("%1 is a system directory or a mount point").arg(repository.path),
+            Text::tr("Specify a directory for this cluster alone, such as /backup/%1.").arg(repository.stanza));
+    if (repository.isOfOtherCluster) {
+        if (!isHostName(repository.host.address) && !parseIpAddress(repository.host.address))
+            findings.problem("backup-host", repository.key("host_address"),
+                             Text::tr("\"%1\" is not a valid host name").arg(repository.host.address),
+                             Text::tr("Specify the address of the source's backup host."));
+        return checkStorePort(repository.key("host_port"), repository.host.port, findings);
+    }
+    if (host == nullptr || !host->has(Role::Backup))
+        findings.problem(
+            "backup-host", repository.key("host"),
+            repository.host.name.isEmpty()
+                ? Text::tr("the repository has no backup host")
+                : Text::tr("%1 stores backups, but is not a host with the role backup").arg(repository.host.name),
+            Text::tr("Name a host that has the role backup, or choose another repository."));
+    if (!project.security.tls)
+        findings.problem("backup-host", repository.key("type"),
+                         Text::tr("a backup host requires the cluster's certificates"),
+                         Text::tr("Turn on security.tls, or choose another repository."));
+}
+
 } // namespace
 
 void checkRepositoryLocation(const Project &project, const Repository &repository, Findings &findings)
@@ -159,6 +187,8 @@ void checkRepositoryLocation(const Project &project, const Repository &repositor
                          Text::tr("Start the path with / and use only letters, digits, dots, dashes and underscores."));
     else if (repository.type == RepositoryType::Posix)
         checkPosix(project, repository, findings);
+    else if (repository.type == RepositoryType::Host)
+        checkBackupHost(project, repository, findings);
     if (repository.type == RepositoryType::S3)
         checkS3(repository, findings);
     if (repository.type == RepositoryType::Azure)

@@ -80,8 +80,20 @@ void checkPeerSite(const Project &project, Findings &findings)
     if (peer.repository.type == RepositoryType::None)
         findings.problem("peer-repository", QStringLiteral("peer_site.backup.type"),
                          Text::tr("the other site has no repository"), needsBackups);
-    for (const Repository &repository : peerRepositories(project))
-        checkRepositoryLocation(project, repository, findings);
+    std::vector<Repository> all = peerRepositories(project);
+    for (const Repository &repository : all) {
+        if (repository.type != RepositoryType::Host)
+            checkRepositoryLocation(project, repository, findings);
+    }
+    std::ranges::copy(repositoriesOf(project), std::back_inserter(all));
+    for (const Repository &repository : all) {
+        if (repository.type == RepositoryType::Host)
+            findings.problem(
+                "peer-repository", repository.key("type"),
+                Text::tr("a standby site cannot be used with a backup host: each site must read the other's "
+                         "backups, and a backup host admits only the members of its own cluster"),
+                Text::tr("Use an S3, Azure or SFTP repository, or a shared directory, at both sites."));
+    }
 }
 
 } // namespace howdah::rules

@@ -24,17 +24,12 @@ const QStringList &sharedSiteParameters()
 /// The content of a CA file travels as a secret.
 RepositorySettings locationForPeer(const RepositorySettings &repository)
 {
-    RepositorySettings location;
     if (repository.type == RepositoryType::None)
-        return location;
-    location.type = repository.type;
-    location.s3 = repository.type == RepositoryType::S3 ? repository.s3 : S3Settings();
-    location.azure = repository.type == RepositoryType::Azure ? repository.azure : AzureSettings();
-    location.sftp = repository.type == RepositoryType::Sftp ? repository.sftp : SftpSettings();
+        return {};
+    RepositorySettings location = onlyLocation(repository);
+    location.host = {};
     location.s3.caFile.clear();
     location.azure.caFile.clear();
-    location.path = repository.path;
-    location.encrypt = repository.encrypt;
     return location;
 }
 

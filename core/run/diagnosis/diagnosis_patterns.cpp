@@ -34,6 +34,12 @@ constexpr FailurePattern ofHost[] = {
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "the repository's server cannot be reached"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Check that the server is running, and that every PostgreSQL host can "
                                             "connect to its port. No member uses the new settings yet.")},
+    {"version-mismatch", u"expected value '([^']+)' for greeting key 'version' but got '([^']+)'",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "this host has pgBackRest %1, but the other one has %2"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Install the same version on the members and on the backup host.")},
+    {"path-conflict", u"^howdah-error repository-has-others (\\S+)",
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "the directory has the backups of another cluster: %1"),
+     QT_TRANSLATE_NOOP("howdah::Diagnosis", "Choose a path for this cluster alone, and move its backups there.")},
     {"leader-changed", u"^howdah-error backup-not-leader",
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "no backup was taken, because this member is no longer the leader"),
      QT_TRANSLATE_NOOP("howdah::Diagnosis", "Start the backup again.")},

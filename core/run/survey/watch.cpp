@@ -14,6 +14,7 @@
 #include "core/project/availability/member_check_names.h"
 #include "core/project/availability/pooler.h"
 #include "core/project/availability/virtual_ip.h"
+#include "core/project/backup_host.h"
 #include "core/project/tls_names.h"
 #include "core/record/cluster_record.h"
 #include "core/remote/polling.h"
@@ -96,12 +97,16 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
         request.dataDirectories = QStringList{project.patroni.foreign.dataDirectory};
     }
     request.directories << request.dataDirectories;
-    if (host.has(Role::Postgres) || host.has(Role::Etcd))
+    if (host.has(Role::Postgres) || host.has(Role::Etcd) || host.has(Role::Backup))
         request.files << QStringLiteral("/etc/fstab");
     askForOutOfService(project, request);
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");
+    if (hasBackupHost(project) && (host.has(Role::Postgres) || host.has(Role::Backup)))
+        request.packages << QStringLiteral("pgbackrest");
+    if (isBackupHost(project, host))
+        request.files << tlsCertificateFile(project.cluster, backupTlsService);
     askForSecurityUpdates(project, host, request);
     request.etcdClientPort = whole.etcdClientPort;
     request.patroniUnit = whole.patroniUnit;
@@ -138,6 +143,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
         askForEndpoints(project, request);
     if (look == Look::Repository) {
         request.stanza = whole.stanza;
+        request.measured = whole.measured;
         request.history = true;
         request.scope = project.cluster;
         request.settings = whole.settings;
@@ -315,8 +321,11 @@ Result<HostFacts> ClusterWatch::ask(const Host &host, Look look, Talk &talk, con
     if (look == Look::Repository || (look == Look::Services && talk.knewOfOutage))
         request.links = linksOf(project_, host);
     constexpr int measuresEvery = 8; // reads of the repository
-    request.sizes = host.has(Role::Postgres) && look == Look::Repository
-                    && (talk.wholeLooks - 1) % (options_.backupsEvery * measuresEvery) == 0;
+    const bool measures =
+        look == Look::Repository && (talk.wholeLooks - 1) % (options_.backupsEvery * measuresEvery) == 0;
+    request.sizes = host.has(Role::Postgres) && measures;
+    if (!measures)
+        request.measured.clear();
     Result<HostFacts> facts = gatherFacts(host.name, request, *talk.transport, stop);
     if (!facts)
         return facts;

@@ -7,6 +7,7 @@
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
+#include "core/project/backup_host.h"
 #include "core/run/survey/watch.h"
 #include "core/workflow/operation/client_effects.h"
 #include "core/workflow/workflow_text.h"
@@ -71,6 +72,7 @@ Result<Survey> surveyServices(ClusterSession &session, const std::stop_token &st
         FactRequest all = watchRequest(project, host, Look::Repository);
         all.stanza.clear();
         all.watchedPackages.clear();
+        all.measured.clear();
         if (host.has(Role::Postgres))
             all.files << ClusterPaths(project.cluster).patroniConfig();
         return all;
@@ -104,7 +106,7 @@ QStringList heldUnits(const Project &project, const Host &host, const HostFacts 
 {
     QStringList units;
     for (const ClusterService *service : servicesOn(project, host)) {
-        if (service->protectedUnits != nullptr)
+        if (service->protectedUnits != nullptr || (service->id == ServiceId::BackupServer && !host.has(Role::Postgres)))
             units << unitsOn(*service, project, facts);
     }
     return units;
@@ -172,6 +174,9 @@ void addEvacuationEffects(OperationForecast &forecast, const Snapshot &snapshot,
     } else if (stopsOneOfSeveralMembers(status, host) && forecast.downtime.isEmpty()) {
         forecast.downtime = readersAreDisconnected({host.name});
     }
+    if (isBackupHost(snapshot.project, host))
+        forecast.warn(
+            WorkflowText::tr("While %1 is down, backups fail, and WAL accumulates on the leader.").arg(host.name));
     const auto balancer = std::ranges::find(status.balancers, host.name, &BalancerStatus::host);
     if (balancer == status.balancers.end() || !balancer->runs)
         return;

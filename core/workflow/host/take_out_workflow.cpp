@@ -3,6 +3,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/operation/stop_member.h"
 #include "core/plan/out_of_service.h"
+#include "core/project/backup_host.h"
 #include "core/tools/host_script.h"
 #include "core/workflow/host/host_work.h"
 #include "core/workflow/operation/operation_handler.h"
@@ -107,6 +108,8 @@ Plan TakeOutWorkflow::plan(const Snapshot &snapshot) const
     addRecordCopies(plan, id, snapshot, record);
     // A step of its own, because the drain of the member may need this host's HAProxy until it has ended.
     std::vector<Change> stops = stopBalancer(project, host, facts, status);
+    if (isBackupHost(project, host))
+        stops.push_back(stopService(ServiceId::BackupServer, project, facts));
     if (host.has(Role::Etcd))
         stops.push_back(stopService(ServiceId::Etcd, project, facts));
     if (!stops.empty())

@@ -1,6 +1,7 @@
 #include "core/workflow/pull/host_certificates.h"
 
 #include "core/project/availability/pooler.h"
+#include "core/project/backup_host.h"
 #include "core/project/tls_names.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
@@ -96,12 +97,13 @@ Result<Secrets> certificatesOnHosts(const Project &project, const ClusterFacts &
     const QStringList holders = certificateHolders(project);
     for (const QString &holder : holders) {
         const QString host = hostOfHolder(holder);
+        const bool isBackupServer = holder == backupHolder(host);
         Identity identity =
             identityOnHost(project, facts.value(host), *authority, *list,
                            holder == host ? QStringList{QStringLiteral("etcd"), QStringLiteral("postgres")}
-                                          : QStringList{poolerTlsService});
-        const QString owner = keyOwner(identity.certificate, holder);
-        if (owner != host)
+                                          : QStringList{isBackupServer ? backupTlsService : poolerTlsService});
+        const QString owner = isBackupServer ? holder : keyOwner(identity.certificate, holder);
+        if (owner != host && !isBackupServer)
             identity.certificate +=
                 facts.value(host).file(poolerClientCertificatePath(project)).content.value_or(Secret()).reveal();
         if (owner != holder && holders.contains(owner))

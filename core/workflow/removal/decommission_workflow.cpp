@@ -4,6 +4,7 @@
 #include "core/cluster/operation/leader_stop.h"
 #include "core/cluster/status/cluster_status.h"
 #include "core/cluster/status/migration_status.h"
+#include "core/project/backup_host.h"
 #include "core/project/repositories.h"
 #include "core/project/tls_names.h"
 #include "core/record/cluster_record.h"
@@ -271,7 +272,10 @@ Outcome decommissionOutcome(const QString &summary, const Snapshot &snapshot)
                  manualStartCommand(*context, *context->leader), Snippet::Language::Shell});
     for (const Repository &repository : repositoriesOf(project))
         outcome.details << WorkflowText::tr("Backups kept in: %1").arg(locationText(repository));
-    if (project.backup.type != RepositoryType::None)
+    if (hasBackupHost(project))
+        outcome.details << WorkflowText::tr(
+            "The backup host no longer serves them. To restore one, use the recovery kit or its runbook.");
+    else if (project.backup.type != RepositoryType::None)
         outcome.add({WorkflowText::tr("%1 on the PostgreSQL hosts gives access to the backups. To restore one, run:")
                          .arg(QLatin1String(ClusterPaths::pgbackrestConfig)),
                      QStringLiteral("sudo -u postgres pgbackrest --stanza=%1 --pg1-path=DIRECTORY "

@@ -16,6 +16,7 @@
 #include "core/plan/recipes/virtual_ip/virtual_ip_recipe.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/layout/restore_test_names.h"
 #include "core/project/repositories.h"
@@ -83,6 +84,11 @@ QStringList etcdTlsFiles(const QString &cluster)
             tlsUnrevokedFile(cluster)};
 }
 
+QStringList backupTlsFiles(const QString &cluster)
+{
+    return {tlsCertificateFile(cluster, backupTlsService), tlsKeyFile(cluster, backupTlsService)};
+}
+
 bool hasRulesIn(const HostFacts &facts, FirewallKind kind)
 {
     return std::ranges::any_of(facts.firewalls, [kind](const FirewallFact &firewall) {
@@ -114,6 +120,8 @@ FactRequest cleanupRequest(const Project &project, const Host &host)
     request.files << memberServiceFiles(project) << ClusterPaths::etcdUnitFile(project);
     request.directories << memberStatePaths(project) << etcdTlsFiles(project.cluster) << removalNote(project.cluster)
                         << ClusterPaths(project.cluster).etcdData(etcdDataParent(project));
+    if (host.has(Role::Backup))
+        request.directories << backupTlsFiles(project.cluster);
     request.stateDirectory = QLatin1String(recordsDirectory) + u'/' + project.cluster;
     request.files.removeDuplicates();
     request.directories.removeIf([&](const QString &path) { return request.files.contains(path); });
@@ -155,6 +163,8 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
     if (!keepsEtcd) {
         files_ << nftablesDropIn(project.cluster) << nftablesScript(project.cluster);
         state_ << etcdTlsFiles(project.cluster);
+        if (host.has(Role::Backup))
+            state_ << backupTlsFiles(project.cluster);
         if (facts_.file(outOfServiceFile(project.cluster)).kind != FileKind::Absent)
             state_ << outOfServiceMarker(project.cluster) << outOfServiceFile(project.cluster);
         // PostgreSQL does not start without it.
@@ -242,7 +252,8 @@ void HostCleanup::stop(StepBuilder &step, const QString &unit) const
 void HostCleanup::stopHaproxy(StepBuilder &step) const
 {
     for (const ClusterService &service : clusterServices()) {
-        if (isDue_ && !service.ownTasks.contains(ServiceTask::Remove))
+        if (isDue_ && !service.ownTasks.contains(ServiceTask::Remove)
+            && (isMember_ || service.id != ServiceId::BackupServer))
             removeService(service.id, context_.project, facts_, step);
     }
     stop(step, haproxyUnit_);
@@ -250,6 +261,9 @@ void HostCleanup::stopHaproxy(StepBuilder &step) const
 
 void HostCleanup::stopEtcd(StepBuilder &step) const
 {
+    // The leader has archived its last WAL by now.
+    if (isDue_ && !isMember_)
+        removeService(ServiceId::BackupServer, context_.project, facts_, step);
     stop(step, etcdUnit_);
 }
 

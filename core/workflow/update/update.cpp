@@ -3,6 +3,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/site/site_recipe.h"
+#include "core/project/backup_host.h"
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
@@ -47,13 +48,16 @@ void planExtensions(const PlanContext &context, const QStringList &before, PlanB
 
 std::vector<const Host *> inOrderOfUpdate(const PlanContext &context)
 {
-    enum class Turn { LeftHalfDone, WithoutData, Replica, WithVirtualIp, Leader };
+    enum class Turn { LeftHalfDone, WithoutData, Replica, BackupHost, WithVirtualIp, Leader };
     const auto turnOf = [&](const Host *host) {
         if (HostUpdate(context, *host, false).isAway())
             return Turn::LeftHalfDone;
         // After the other load balancers, so that the address moves at most once.
         if (host != context.leader && context.factsOf(*host).network.holds(context.project.haproxy.virtualIp))
             return Turn::WithVirtualIp;
+        // From its update until the leader's, the two can have different versions of pgBackRest, and then no WAL is archived.
+        if (isBackupHost(context.project, *host))
+            return Turn::BackupHost;
         return host == context.leader ? Turn::Leader : host->has(Role::Postgres) ? Turn::Replica : Turn::WithoutData;
     };
     std::vector<const Host *> order;

@@ -4,6 +4,7 @@
 #include "core/cluster/operation/logical_effects.h"
 #include "core/facts/host/upstream_version.h"
 #include "core/plan/plan_text.h"
+#include "core/project/backup_host.h"
 #include "core/workflow/update/host_update.h"
 #include "core/workflow/update/newer_packages.h"
 
@@ -132,12 +133,35 @@ void refuseLostSlots(const PlanContext &context, bool system, PlanBuilder &plan)
         plan.refuse(*refused);
 }
 
+void refuseUnequalPgbackrest(const PlanContext &context, PlanBuilder &plan)
+{
+    QMap<QVersionNumber, QString> hosts;
+    bool isUpdated = false;
+    for (const Host &host : context.project.hosts) {
+        if (!hasBackupHost(context.project) || !(host.has(Role::Postgres) || isBackupHost(context.project, host)))
+            continue;
+        const QString package = context.platformOf(host).packagesOf(Component::PgBackRest).value(0);
+        const QString newer = newerPackages(context, host).value(package);
+        isUpdated = isUpdated || !newer.isEmpty();
+        hosts.insert(upstreamVersion(newer.isEmpty() ? context.factsOf(host).installed.value(package) : newer),
+                     host.name);
+    }
+    if (isUpdated && hosts.size() > 1)
+        plan.refuse(refusal(
+            "version-mismatch",
+            PlanText::tr("pgBackRest would have version %1 on %2 but %3 on %4, and works only between equal versions")
+                .arg(hosts.firstKey().toString(), hosts.first(), hosts.lastKey().toString(), hosts.last()),
+            PlanText::tr("use the same package source on both hosts, or wait for the outdated mirror to "
+                         "catch up; a held package must be held on all members")));
+}
+
 } // namespace
 
 void refuseUnsafeUpdate(const PlanContext &context, bool system, PlanBuilder &plan)
 {
     refuseUnreadyCluster(context, plan);
     refuseUnequalMembers(context, plan);
+    refuseUnequalPgbackrest(context, plan);
     refuseEtcdsLeap(context, plan);
     refusePatronisLeap(context, plan);
     refuseLostSlots(context, system, plan);

@@ -30,6 +30,11 @@ MONITORED = {
         "email": {"to": ["ops@example.net"], "from": "db@example.net", "server": "mail.example.net"},
     }
 }
+BACKUP_HOSTS = {
+    "hosts/lb1/roles": ["haproxy", "backup"],
+    "hosts/bk1/address": "10.1.0.31",
+    "hosts/bk1/roles": ["backup"],
+}
 COMMON = {
     "howdah": 2,
     "disks": {"mode": "format", "mount_points": ["/data1"]},
@@ -56,6 +61,7 @@ EXEMPT = {
     "*key_file": FILE,
     "security/names": "changes the certificates, which are issued before the plan is made",
     "backup/source/isolated": "needs a restored clone",
+    "backup/source/host": "only names the host in messages",
     "security/firewall": "needs a host with a firewall",
     "haproxy/virtual_router_id": "needs a running keepalived",
     "disks/allow_wipe/*": PERMISSION,
@@ -69,6 +75,9 @@ EXEMPT = {
 }
 # What else a field needs to be in use.
 NEEDS = {
+    "backup/host": {**BACKUP_HOSTS, "backup/type": "host", "backup/host": "lb1"},
+    "backup/second/host": {**BACKUP_HOSTS, "backup/second": {"type": "host", "host": "lb1"}},
+    "backup/source/host_*": {"backup/source": {"type": "host", "host_address": "10.1.0.98", "cluster": "old"}},
     "backup/source/target*": {
         "backup/source": {
             "type": "posix",
@@ -104,6 +113,8 @@ NEEDS = {
     "postgres/pgdg_version": {"packages/source": "pgdg"},
 }
 MORE_VALUES = {
+    "backup/host": ["bk1"],
+    "backup/second/host": ["bk1"],
     "*/host_key": [HOST_KEY[:-1] + "B"],
     "*/endpoint": ["other.example.net"],
     "*/region": ["eu-west-2"],

@@ -43,6 +43,8 @@ EXCLUDED = {
     "backup/path": LOCATION,
     "backup/second/type": LOCATION,
     "backup/second/path": LOCATION,
+    "backup/host": LOCATION,
+    "backup/second/host": LOCATION,
     "backup/*s3/*": LOCATION,
     "backup/*azure/*": LOCATION,
     "backup/*sftp/*": LOCATION,

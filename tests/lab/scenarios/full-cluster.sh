@@ -10,6 +10,7 @@ source "$root/tests/lab/scenarios/virtual-ip.sh"
 source "$root/tests/lab/scenarios/ledger.sh"
 
 system=13-upgrade
+backup_host='' # if set, it has the first repository
 
 # On other systems, tests/lab/project chooses the version of PostgreSQL. A scenario can set $version to override it.
 use_packages() {
@@ -26,7 +27,7 @@ use_full_cluster() {
 prepare_full_cluster() {
     "$lab" down >/dev/null 2>&1 || true
     rm -f "$work"/full.*
-    lab_up "$(printf "%s:$system," "${members[@]}" lb1 lb2)app1:13-upgrade" --disk 4G,4G
+    lab_up "$(printf "%s:$system," "${members[@]}" lb1 lb2 ${backup_host:+"$backup_host"})app1:13-upgrade" --disk 4G,4G
     use_full_cluster
     # The Red Hat family has no Prometheus in the lab, and no PostGIS for the version to upgrade to.
     local extensions=postgis monitoring="{'prometheus': True, 'webhook': True}"
@@ -41,6 +42,9 @@ p['backup'].update(from_replica=True, second=dict(p['backup'], path='/full-secon
 p.setdefault('monitoring', {}).update($monitoring)
 s = json.load(open('$secrets')) | {'monitoring/webhook-url': 'https://127.0.0.1:9/'}
 json.dump(s | {name.replace('backup/', 'backup2/'): value for name, value in s.items()}, open('$secrets', 'w'))"
+    [[ -z $backup_host ]] || edit "p['hosts'].append({'name': '$backup_host', 'address': '$(address "$backup_host")', 'roles': ['backup']})
+p['backup'].update(type='host', host='$backup_host', path='/srv/backup/full')
+del p['backup']['s3']"
     # These are not the defaults of earlier releases.
     [[ ${project_format:-2} != 1 ]] || edit "p['patroni'].update(failover_preset='normal', self_fencing=True)
 p['backup'].update(encrypt=True, test={'schedule': 'Sun *-*-* 05:00:00'})"

@@ -3,6 +3,7 @@
 
 Run at a desk of its own (tests/lab/window/desk). WORK is a folder for everything that the program and this script leave behind.
 With SECRETS, the secrets go into that plain file and the journey ends after the deploy, so that howdahctl can continue with the cluster.
+With HOWDAH_JOURNEY_BACKUPS=host, the load balancer stores the backups.
 """
 
 import json
@@ -100,6 +101,15 @@ class Journey:
         p.await_text("The repository works from pg1.", 30)
         self.tell("the corrected secret key was tested again automatically")
 
+    def choose_backup_host(self):
+        p = self.person
+        p.press("Next: Backups")
+        p.choose("Repository", "A backup host")
+        p.find(CHOICE, "lb1")
+        p.find(CHOICE, "Format /dev/", exact=False)
+        p.picture(self.work / "backups.png")
+        self.tell("the load balancer and its blank disk are proposed for the backups")
+
     def seal(self):
         """No keychain answers at this desk: the secrets go into a file with a passphrase, asked for inside the page."""
         p = self.person
@@ -160,6 +170,14 @@ class Journey:
         p.await_text("Saved and verified", 60)
         p.press("Close")
         self.tell("the wizard has saved the first recovery kit")
+
+    def look_at_backup_host(self):
+        p = self.person
+        p.press("Monitor")
+        p.await_text(HEALTHY, 60)
+        p.await_text("/backup/journey", 60)
+        p.picture(self.work / "monitor.png")
+        self.tell("the topology shows the backup host")
 
     def close(self):
         self.person.menu("File", "Quit")
@@ -278,8 +296,11 @@ class Journey:
 def main():
     program, work, lab, *secrets = sys.argv[1:]
     journey = Journey(program, work, lab, *secrets)
-    steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, journey.test_bucket, journey.save,
+    backups = journey.choose_backup_host if os.environ.get("HOWDAH_JOURNEY_BACKUPS") == "host" else journey.test_bucket
+    steps = [journey.name_hosts, journey.check_hosts, journey.choose_disks, journey.describe_postgres, backups, journey.save,
              journey.review, journey.deploy]
+    if backups == journey.choose_backup_host:
+        steps.append(journey.look_at_backup_host)
     if not secrets:
         steps += [journey.close, journey.reopen, journey.switch_over, journey.add_replica, journey.replace_host,
                   journey.rotate]

@@ -59,6 +59,21 @@ TEST(SourceMeaning, SynchronousModeIsReadAsPatroniDoes)
     EXPECT_EQ(imported({dcs("synchronous_mode: quorum")}).project.patroni.quorumCommit, QuorumCommit::On);
 }
 
+TEST(SourceMeaning, ARepositoryHostBecomesTheBackupHost)
+{
+    const auto withHost = [](const QByteArray &address) {
+        return imported({patroni(""), "[global]\nrepo1-host=" + address + "\nrepo1-path=/srv/backups\n"}).project;
+    };
+    const Project project = withHost("10.1.0.9");
+    EXPECT_EQ(project.backup.type, RepositoryType::Host);
+    EXPECT_EQ(project.backup.path, "/srv/backups");
+    const Host *host = project.findHost(project.backup.host.name);
+    ASSERT_NE(host, nullptr);
+    EXPECT_EQ(host->address, "10.1.0.9");
+    EXPECT_EQ(host->roles, std::set{Role::Backup});
+    EXPECT_EQ(withHost("10.1.0.1").backup.type, RepositoryType::None) << "that is a member";
+}
+
 TEST(SourceMeaning, FailoverSettingsOfTheSourceReplaceTheDefaults)
 {
     const PatroniSettings plain = imported({dcs("synchronous_node_count: 2")}).project.patroni;

@@ -49,14 +49,13 @@ TEST(UnreadFacts, LeadToNoNewChange)
     }
 }
 
-TEST(InitdbOptions, AChangeIsAWarning)
+TEST(InitdbOptions, AChangeIsRefused)
 {
     Simulation cluster = deployedCluster();
-    cluster.project.postgres.parameters.insert("work_mem", "9MB");
-    const auto notes = [&] { return cluster.plan().steps.at(0).changes.at(0).notes.size(); };
-    const std::size_t before = notes();
     cluster.project.postgres.dataChecksums = false;
-    EXPECT_EQ(notes(), before + 1);
+    const Plan plan = cluster.plan();
+    ASSERT_EQ(plan.blocked.size(), 1U);
+    EXPECT_EQ(plan.blocked[0].code, "unsupported-change");
 }
 
 } // namespace

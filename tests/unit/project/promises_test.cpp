@@ -163,6 +163,8 @@ TEST(Promises, SecretsKeepTheirNames)
                       hostKey("pg1"),
                       hostCertificate("pooler@lb1"),
                       hostKey("pooler@lb1"),
+                      hostCertificate("backup@lb1"),
+                      hostKey("backup@lb1"),
                       replaced(superuser),
                       superseded(superuser),
                       unknownMarker(superuser)};

@@ -302,6 +302,9 @@ void Inspector::showHead(const ClusterPicture &picture, const Host &host)
         state = member->state;
         chip = member->chip;
         age = member->age;
+    } else if (host.roles == std::set{Role::Backup}) {
+        chip = {tr("Backup host"), Tone::Neutral, std::nullopt, Glyph::Repository};
+        state = picture.repository.state;
     } else if (!host.has(Role::Haproxy)) {
         chip = etcdChip(tr("etcd"));
         for (const EtcdVoter &voter : picture.etcd.voters) {

@@ -141,6 +141,7 @@ struct RepositoryView {
     QString lastBackupAge;
     QString problem;
     bool receivesWal = true; ///< false at a standby site
+    QString host{};          ///< the backup host, which a click selects
     bool operator==(const RepositoryView &) const = default;
 };
 

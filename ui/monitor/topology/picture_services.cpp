@@ -216,7 +216,9 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
         return view;
     const BackupSettings &backup = project.backup;
     const auto kindOf = [](const RepositorySettings &repository) {
-        return repository.type == RepositoryType::Posix ? Words::tr("Directory") : storeAddress(repository).protocol;
+        return repository.type == RepositoryType::Posix  ? Words::tr("Directory")
+               : repository.type == RepositoryType::Host ? repository.host.name
+                                                         : storeAddress(repository).protocol;
     };
     view.kind = kindOf(backup);
     if (backup.second.type != RepositoryType::None)
@@ -227,6 +229,19 @@ RepositoryView repositoryOf(const ClusterMonitor &monitor, qint64 now)
                                                          : QString())
                  + backup.path;
     const ClusterStatus &status = monitor.status();
+    for (const Repository &repository : repositoriesOf(project)) {
+        if (repository.type == RepositoryType::Host && view.host.isEmpty())
+            view.host = repository.host.name;
+    }
+    if (const auto disk = std::ranges::find(status.backupDisks, 1, &BackupDisk::repository);
+        disk != status.backupDisks.end())
+        view.place = Words::tr("%1, %2 free").arg(backup.path, sizeText(disk->available));
+    if (!view.host.isEmpty() && (monitor.host(view.host).isLost() || status.isOutOfService(view.host))) {
+        view.state = State::Problem;
+        view.problem = status.isOutOfService(view.host) ? Words::tr("%1 is out of service").arg(view.host)
+                                                        : Words::tr("%1 is unreachable").arg(view.host);
+        return view;
+    }
     const bool asked = std::any_of(project.hosts.begin(), project.hosts.end(), [&](const Host &host) {
         const MonitoredHost &seen = monitor.host(host.name);
         return seen.facts && !seen.isLost() && (seen.facts->backupInfo || seen.facts->secondBackupInfo);

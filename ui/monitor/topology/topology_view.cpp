@@ -27,6 +27,11 @@ TopologyView::TopologyView(QWidget *parent)
     site_ = new SiteCard(canvas_);
     adopt(site_, {});
     adopt(clients_, {});
+    // Before adopt(), which unchecks it again.
+    connect(repository_, &NodeCard::toggled, this, [this](bool on) {
+        if (on && !picture_.repository.host.isEmpty())
+            choose(picture_.repository.host);
+    });
     adopt(repository_, {});
 }
 

@@ -33,6 +33,12 @@ Meaning restorable(const BackupSettings &backup)
 
 Meaning loss(const Project &project)
 {
+    if (project.backup.type == RepositoryType::Host)
+        return {BackupsPage::tr("If all members are lost"),
+                BackupsPage::tr("The backup host has all data except about the last minute of WAL. If it is at the "
+                                "same site, it may be lost too."),
+                {},
+                true};
     const bool path = project.backup.type == RepositoryType::Posix;
     return {BackupsPage::tr("If all hosts are lost"),
             path ? BackupsPage::tr("Only the shared directory remains. If it is at the same site, it may be lost too.")

@@ -6,6 +6,7 @@
 #include "ui/widgets/forms/file_field.h"
 #include "ui/widgets/forms/form.h"
 #include "ui/wizard/backups/aws_profile_field.h"
+#include "ui/wizard/backups/backup_host_fields.h"
 #include "ui/wizard/backups/private_key_field.h"
 #include "ui/wizard/backups/schedule_field.h"
 
@@ -17,8 +18,9 @@ namespace howdah::ui {
 namespace {
 
 /// In the order of the combo box.
-constexpr std::array typeOfChoice{RepositoryType::None,  RepositoryType::S3,    RepositoryType::S3,
-                                  RepositoryType::Posix, RepositoryType::Azure, RepositoryType::Sftp};
+constexpr std::array typeOfChoice{RepositoryType::None, RepositoryType::S3,    RepositoryType::S3,
+                                  RepositoryType::Host, RepositoryType::Posix, RepositoryType::Azure,
+                                  RepositoryType::Sftp};
 constexpr int awsChoice = 1;
 constexpr int otherS3Choice = 2;
 
@@ -107,12 +109,13 @@ void RepositoryFields::addLocation(Form *form)
 {
     form_ = form;
     addTypeField();
+    host_ = new BackupHostFields(workspace_, form, names_.number, this);
     addS3Fields();
     addS3CredentialFields();
     addAzureFields();
     addSftpFields();
     addPathField(form_, names_.number == 1 ? tr("The shared mount point on every PostgreSQL host, or the directory on "
-                                                "the SFTP server.")
+                                                "the backup host or SFTP server.")
                                            : QString());
     add(
         form_, "encrypt", tr("Encryption"), tr("Change encryption"),
@@ -125,7 +128,7 @@ void RepositoryFields::addTypeField()
     const bool isFirst = names_.number == 1;
     type_ = new QComboBox;
     type_->addItems({isFirst ? tr("None: no backups") : tr("None: one repository"), QStringLiteral("AWS S3"),
-                     tr("Other S3-compatible storage"), tr("A directory that all hosts share"),
+                     tr("Other S3-compatible storage"), tr("A backup host"), tr("A directory that all hosts share"),
                      QStringLiteral("Azure Blob Storage"), QStringLiteral("SFTP")});
     type_->setPlaceholderText(tr("Choose where backups are stored"));
     type_->setMaximumWidth(320);
@@ -144,6 +147,7 @@ void RepositoryFields::chooseType()
     workspace_.document.edit(tr("Choose the repository"), names_.key("type"), [this, choice](Project &project) {
         RepositorySettings &repository = settingsIn(project, names_.number);
         repository.type = typeOfChoice.at(static_cast<size_t>(choice));
+        host_->applyType(project);
         if (names_.number == 1)
             project.backup.isDeclined = choice == 0;
         if (names_.number == 2 && choice == 0)
@@ -381,6 +385,7 @@ void RepositoryFields::follow()
                                         {secret_name::azureKey, isAzure},
                                         {secret_name::sftpKey, isSftp}})
         form_->setFieldVisible(names_.secret(name), visible);
+    host_->follow();
     if (profile_ != nullptr)
         profile_->setOffered(keys);
     passphrase_->setFieldVisible(names_.secret(secret_name::repositoryCipher),

@@ -8,6 +8,7 @@ class QComboBox;
 namespace howdah::ui {
 
 class AwsProfileField;
+class BackupHostFields;
 class FieldBindings;
 class Form;
 
@@ -56,6 +57,7 @@ private:
     Form *passphrase_ = nullptr;
     QComboBox *type_ = nullptr;
     AwsProfileField *profile_ = nullptr;
+    BackupHostFields *host_ = nullptr;
     /// The id of the project while "Other S3-compatible storage" is shown. The fields stay even if their values come to match AWS S3.
     std::optional<QString> otherS3Project_;
     /// By project id: the settings of "Other S3-compatible storage" when another entry of the list was chosen.

@@ -31,6 +31,8 @@ std::optional<Role> roleInName(const QString &name)
 {
     if (matches(name, R"((^|[-._])(lb|haproxy|proxy|balancer|loadbalancer)[-_]?\d*([-._]|$))"))
         return Role::Haproxy;
+    if (matches(name, R"((^|[-._])(backup|repo|pgbackrest)[-_]?\d*([-._]|$))"))
+        return Role::Backup;
     if (matches(name, R"((^|[-._])etcd[-_]?\d*([-._]|$))"))
         return Role::Etcd;
     if (matches(name, R"((^|[-._])(pg|postgres|postgresql|db|database)[-_]?\d*([-._]|$))"))
@@ -165,6 +167,10 @@ void renameHost(Project &project, int row, const QString &name)
     if (!before.isEmpty() && project.backup.test.host == before)
         project.backup.test.host = name;
     std::ranges::replace(project.monitoring.hosts, before, name);
+    for (QString *stores : {&project.backup.host.name, &project.backup.second.host.name}) {
+        if (!before.isEmpty() && *stores == before)
+            *stores = name;
+    }
 }
 
 void setRole(Project &project, int row, Role role, bool has)
@@ -176,7 +182,8 @@ void setRole(Project &project, int row, Role role, bool has)
         host.roles.insert(role);
         return;
     }
-    host.roles.erase(role);
+    if (host.roles.erase(role) > 0 && role == Role::Backup && !host.has(Role::Postgres))
+        host.devices.clear();
     if (role != Role::Postgres)
         return;
     host.tags = {};

@@ -73,7 +73,7 @@ HostRow::HostRow(Workspace &workspace, int index, QGridLayout &grid, const QStri
         completer->setFilterMode(Qt::MatchContains);
         address_->setCompleter(completer);
     }
-    for (const Role role : {Role::Postgres, Role::Etcd, Role::Haproxy}) {
+    for (const Role role : allRoles) {
         auto *box = new QCheckBox(roleText(role));
         roles_.insert(role, box);
         widgets_ << box;

@@ -23,7 +23,7 @@ class HostRow final : public QObject {
     Q_OBJECT
 
 public:
-    enum Column { Name, Address, Postgres, Etcd, Haproxy, Options, System, Status, Remove };
+    enum Column { Name, Address, Postgres, Etcd, Haproxy, Backup, Options, System, Status, Remove };
 
     /// Adds its widgets to the grid, below the title row.
     HostRow(Workspace &workspace, int index, QGridLayout &grid, const QStringList &aliases, QObject *parent);

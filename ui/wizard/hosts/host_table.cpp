@@ -34,11 +34,11 @@ HostTable::HostTable(Workspace &workspace, QWidget *parent)
     layout->setSpacing(0);
     layout->addLayout(grid_);
     layout->addStretch(1);
-    grid_->setHorizontalSpacing(10);
+    grid_->setHorizontalSpacing(6);
     grid_->setVerticalSpacing(0);
     grid_->setRowMinimumHeight(0, titleRowHeight);
     for (const auto &[column, title, stretch] : {std::tuple(HostRow::Name, tr("Name"), 4),
-                                                 {HostRow::Address, tr("Address"), 6},
+                                                 {HostRow::Address, tr("Address"), 7},
                                                  {HostRow::Postgres, tr("Roles"), 0},
                                                  {HostRow::Options, tr("SSH and options"), 0},
                                                  {HostRow::System, tr("System"), 5},
@@ -116,8 +116,8 @@ void HostTable::orderTabs()
     for (const HostRow *row : std::as_const(rows_))
         append(row->widget(HostRow::Address));
     for (const HostRow *row : std::as_const(rows_)) {
-        for (const HostRow::Column column :
-             {HostRow::Name, HostRow::Postgres, HostRow::Etcd, HostRow::Haproxy, HostRow::Options, HostRow::Remove})
+        for (const HostRow::Column column : {HostRow::Name, HostRow::Postgres, HostRow::Etcd, HostRow::Haproxy,
+                                             HostRow::Backup, HostRow::Options, HostRow::Remove})
             append(row->widget(column));
     }
 }

@@ -54,6 +54,7 @@ QString roleText(Role role)
     switch (role) {
     case Role::Postgres: return QStringLiteral("PostgreSQL");
     case Role::Etcd: return QStringLiteral("etcd");
+    case Role::Backup: return Tr::tr("Backup");
     case Role::Haproxy: break;
     }
     return Tr::tr("Load balancer");

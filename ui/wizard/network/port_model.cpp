@@ -36,6 +36,7 @@ QString hostsText(const QStringList &names, Role role)
     case Role::Postgres: return PortModel::tr("on %n PostgreSQL host(s)", nullptr, count);
     case Role::Etcd: return PortModel::tr("on %n etcd member(s)", nullptr, count);
     case Role::Haproxy: return PortModel::tr("on %n load balancer(s)", nullptr, count);
+    case Role::Backup: break;
     }
     return {};
 }

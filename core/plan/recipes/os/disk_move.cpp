@@ -10,6 +10,7 @@
 #include "core/plan/recipes/os/disk_recipe.h"
 #include "core/plan/recipes/patroni/await_member.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/project/services.h"
 #include "core/record/recorded_setting.h"
@@ -80,7 +81,8 @@ Advice remedyForStoppedWrites(const PlanContext &context, const DiskMove &move, 
 std::optional<Error> refusalOfMove(const PlanContext &context, const HostFacts &facts, const DiskMove &move)
 {
     const QString &mountPoint = move.to.mountPoint;
-    if (context.initialized && context.project.withRole(Role::Postgres).size() < 2)
+    if (context.initialized && context.project.withRole(Role::Postgres).size() < 2
+        && context.project.findHost(facts.host)->has(Role::Postgres))
         return refusal(
             "unsupported-change",
             PlanText::tr(
@@ -129,7 +131,7 @@ Change moveChange(const PlanContext &context, const Host &host, const DiskMove &
             arguments << clusterService(id).units(project);
     }
     Change change;
-    change.restarts << QStringLiteral("PostgreSQL");
+    change.restarts << (host.has(Role::Postgres) ? QStringLiteral("PostgreSQL") : QStringLiteral("pgBackRest"));
     if (hasEtcdData(context, host, move)) {
         arguments << context.platformOf(host).etcdUnit;
         change.restarts << QStringLiteral("etcd");
@@ -173,8 +175,7 @@ std::vector<DiskMove> diskMoves(const PlanContext &context, const Host &host)
     const Project &project = context.project;
     const HostFacts &facts = context.factsOf(host);
     std::vector<DiskMove> moves;
-    for (const QString &mountPoint :
-         project.disks.mode == DiskMode::FormatAndMount ? project.disks.mountPoints : QStringList()) {
+    for (const QString &mountPoint : formattedMountPoints(project, host)) {
         MountedFilesystem wanted = wantedFilesystem(project, host, facts, mountPoint);
         const Mount *mount = facts.mountAt(mountPoint);
         const BlockDevice *mounted = mount == nullptr ? nullptr : facts.device(mount->source);

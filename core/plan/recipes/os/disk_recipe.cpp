@@ -6,6 +6,7 @@
 #include "core/plan/recipes/os/disk_move.h"
 #include "core/plan/recipes/packages/required_versions.h"
 #include "core/plan/recipes/recipes.h"
+#include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
 #include "core/resource/act.h"
 #include "core/resource/directory.h"
@@ -65,7 +66,7 @@ void addMounts(const PlanContext &context, const Host &host, HostFacts &facts, S
 {
     const std::vector<DiskMove> moves = diskMoves(context, host);
     QMap<QString, QString> used; // two names may be of one device, which only the facts know
-    for (const QString &mountPoint : context.project.disks.mountPoints) {
+    for (const QString &mountPoint : formattedMountPoints(context.project, host)) {
         const QString device = host.devices.value(mountPoint);
         if (const BlockDevice *found = facts.device(device); found != nullptr) {
             if (used.contains(found->path))
@@ -127,12 +128,20 @@ MountedFilesystem wantedFilesystem(const Project &project, const Host &host, con
             project.disks.filesystem == Filesystem::Xfs ? QStringLiteral("xfs") : QStringLiteral("ext4"),
             filesystemUuid(project, host, mountPoint, facts),
             mayWipe(project, host, facts, device),
-            QStringLiteral("postgres")};
+            host.has(Role::Postgres) ? QStringLiteral("postgres") : QStringLiteral("root")};
 }
 
 void planDisks(const PlanContext &context, PlanBuilder &plan)
 {
     const Project &project = context.project;
+    for (const Host *host : project.withRole(Role::Backup)) {
+        HostFacts facts = context.factsOf(*host);
+        StepBuilder step(stepId(*host, "disks"), facts, PlanText::tr("Prepare disks"));
+        step.needs(QStringList{stepId(*host, "packages")} + versionSteps(context));
+        addMounts(context, *host, facts, step);
+        prepareDiskMoves(context, *host, step);
+        plan.add(std::move(step));
+    }
     if (project.disks.mode == DiskMode::None)
         return;
     QStringList moved;

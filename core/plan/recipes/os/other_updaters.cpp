@@ -4,6 +4,7 @@
 #include "core/facts/host/haproxy_instance.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/packages/covered_versions.h"
+#include "core/project/backup_host.h"
 #include "core/render/text_template.h"
 #include "core/resource/files.h"
 
@@ -49,7 +50,9 @@ QStringList unattendedPackages(const PlanContext &context, const Host &host)
     const std::optional<Secret> &found = facts.file(unattendedRules).content;
     const bool isShared = std::ranges::any_of(otherHaproxyInstances(context.project.cluster, facts),
                                               [](const HaproxyInstance &other) { return !other.cluster.isEmpty(); });
-    const QString text = found && isShared ? QString::fromUtf8(found->reveal()) : QString();
+    const bool storesBackups =
+        !host.has(Role::Postgres) && (host.has(Role::Backup) || (found && found->reveal().contains("pgbackrest")));
+    const QString text = found && (isShared || storesBackups) ? QString::fromUtf8(found->reveal()) : QString();
     QStringList listed;
     for (const QRegularExpressionMatch &match : entry.globalMatch(text))
         listed << match.captured(1).replace(QLatin1String(".*"), QLatin1String("*"));
@@ -117,6 +120,8 @@ QStringList packagesOfCluster(const Project &project, const Host &host, const Pl
               << platform.packagesOf(Component::Patroni) << platform.packagesOf(Component::PgBackRest)
               << platform.extensionPackages.values() << platform.tiedToServer;
     }
+    if (isBackupHost(project, host))
+        names << platform.packagesOf(Component::PgBackRest);
     for (const ClusterService *service : servicesOn(project, host)) {
         if (service->protectedUnits != nullptr && service->id != ServiceId::Patroni)
             names << platform.packagesOf(*service);

@@ -9,6 +9,7 @@
 #include "core/plan/recipes/metrics/monitoring_packages.h"
 #include "core/plan/recipes/packages/additional_sources.h"
 #include "core/plan/recipes/pooler/pooler_packages.h"
+#include "core/project/backup_host.h"
 #include "core/project/repositories.h"
 #include "core/resource/act.h"
 #include "core/resource/files.h"
@@ -72,8 +73,6 @@ QStringList memberPackages(const Project &project, const Platform &platform, con
         names << QStringLiteral("ca-certificates");
     if (!hasLocale(facts, project.postgres.locale))
         names << platform.packageOfLocale(project.postgres.locale);
-    if (project.disks.mode == DiskMode::FormatAndMount)
-        names += platform.packagesOf(project.disks.filesystem == Filesystem::Xfs ? Component::Xfs : Component::Ext4);
     return names;
 }
 
@@ -88,6 +87,10 @@ Result<QStringList> wantedPackages(const Project &project, const Host &host, con
     const ServiceId lastWithTls = host.has(Role::Etcd) ? ServiceId::Etcd : ServiceId::Patroni;
     if (host.has(Role::Postgres))
         names += memberPackages(project, *platform, facts);
+    if (isBackupHost(project, host))
+        names += platform->packagesOf(Component::PgBackRest);
+    if (!formattedMountPoints(project, host).isEmpty())
+        names += platform->packagesOf(project.disks.filesystem == Filesystem::Xfs ? Component::Xfs : Component::Ext4);
     for (const ClusterService *service : servicesOn(project, host)) {
         if (!service->ownTasks.contains(ServiceTask::Install))
             names += platform->packagesOf(*service);

@@ -120,6 +120,9 @@ ProgramLimits pgbackrestLimits(const PlanContext &context, const Host &member)
             limits.least.push_back({{2, 58},
                                     PlanText::tr("the dot in the name of bucket %1").arg(repository.s3.bucket),
                                     PlanText::tr("change %1").arg(repository.key("s3.bucket"))});
+        if (repository.type == RepositoryType::Host) // the first that takes a backup from a host without the repository
+            limits.least.push_back(
+                {{2, 55}, PlanText::tr("a backup host"), PlanText::tr("change %1").arg(repository.key("type"))});
         if (repository.type == RepositoryType::Sftp) // SFTP came with 2.46, and known hosts with 2.48
             limits.least.push_back(
                 {{2, 48}, PlanText::tr("an SFTP repository"), PlanText::tr("change %1").arg(repository.key("type"))});

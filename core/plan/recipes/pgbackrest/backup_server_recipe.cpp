@@ -4,17 +4,17 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/service_recipe.h"
+#include "core/project/backup_host.h"
 #include "core/project/backup_options.h"
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 #include "core/tls/certificate.h"
+#include "core/tls/cluster_certificates.h"
 
 #include <QCryptographicHash>
 
 namespace howdah {
-
-namespace {
 
 QString memberCommonName(const PlanContext &context, const Host &member)
 {
@@ -34,60 +34,72 @@ void refuseUnusableBackupServer(const PlanContext &context, const Host &member, 
                    {taskCommand(TaskId::Renew, "PROJECT")})));
 }
 
-QByteArray backupServerConfig(const PlanContext &context, const Host &host)
+Files backupServerFiles(const PlanContext &context, const Host &host, const QStringList &admitted)
 {
     const Project &project = context.project;
-    const QString postgres = QStringLiteral("postgres");
+    const bool isMember = host.has(Role::Postgres);
+    const QString service = isMember ? QStringLiteral("postgres") : QString(backupTlsService);
     const QString &address = host.memberAddress();
     const QString everyAddress = address.contains(u':') ? QStringLiteral("::") : QStringLiteral("*");
-    const QByteArray certificates = context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal()
-                                    + context.inputs.secrets.value(secret_name::hostCertificate(host.name)).reveal();
+    const QByteArray certificates =
+        context.inputs.secrets.value(QLatin1String(secret_name::authority)).reveal()
+        + identityOf(context.inputs.secrets, isMember ? host.name : backupHolder(host.name)).certificate;
+    const QStringList paths = clusterService(ServiceId::BackupServer).files(project);
+    QStringList directories;
+    for (const Repository &repository : repositoriesOn(project, host))
+        directories << repository.path;
     TemplateValues values;
+    values.flags = {
+        {QStringLiteral("member"), isMember},
+        {QStringLiteral("backup_host"), !isMember},
+        // pgBackRest sets that priority itself, and cannot raise one.
+        {QStringLiteral("lowers_priority"),
+         isMember && backupOption(project, QStringLiteral("backup"), QStringLiteral("priority")).isEmpty()}};
     values.text = {
         {QStringLiteral("address"), context.factsOf(host).addresses.contains(address) ? address : everyAddress},
         {QStringLiteral("port"), QString::number(project.backup.serverPort)},
         {QStringLiteral("authority"), tlsAuthorityFile(project.cluster)},
-        {QStringLiteral("certificate"), tlsCertificateFile(project.cluster, postgres)},
-        {QStringLiteral("key"), tlsKeyFile(project.cluster, postgres)},
+        {QStringLiteral("certificate"), tlsCertificateFile(project.cluster, service)},
+        {QStringLiteral("key"), tlsKeyFile(project.cluster, service)},
         {QStringLiteral("digest"),
          QString::fromLatin1(QCryptographicHash::hash(certificates, QCryptographicHash::Sha256).toHex().left(16))},
-        {QStringLiteral("stanza"), project.cluster}};
-    for (const Host *member : project.withRole(Role::Postgres))
-        values.lists[QStringLiteral("members")].push_back(
-            {{QStringLiteral("name"), memberCommonName(context, *member)}});
-    return renderTemplate(QStringLiteral("pgbackrest-server.conf"), values);
+        // Some commands that read a repository name no stanza.
+        {QStringLiteral("stanza"), isMember ? project.cluster : QStringLiteral("*")},
+        {QStringLiteral("cluster"), project.cluster},
+        {QStringLiteral("config"), paths.first()},
+        {QStringLiteral("account"), isMember ? service : backupAccount(project)},
+        {QStringLiteral("directories"), directories.join(u' ')},
+        {QStringLiteral("data_parent"), context.dataParent(host)},
+        {QStringLiteral("pg_port"), QString::number(project.postgres.port)}};
+    for (const QString &name : admitted)
+        values.lists[QStringLiteral("members")].push_back({{QStringLiteral("name"), name}});
+    return {{{paths.first(), Secret(renderTemplate(QStringLiteral("pgbackrest-server.conf"), values))},
+             {paths.last(), Secret(renderTemplate(QStringLiteral("pgbackrest_server_CLUSTER.service"), values))}}};
 }
-
-} // namespace
 
 void planBackupServers(const PlanContext &context, PlanBuilder &plan)
 {
     const Project &project = context.project;
     const ClusterService &service = clusterService(ServiceId::BackupServer);
-    const QStringList paths = service.files(project);
+    QStringList admitted;
+    QStringList reconfigured;
+    for (const Host *member : project.withRole(Role::Postgres)) {
+        admitted << memberCommonName(context, *member);
+        reconfigured << stepId(*member, "patroni");
+    }
     for (const Host &host : project.hosts) {
-        if (!service.runsOn(project, host)) {
-            planServiceRemoval(service.id, context, host, "backup-server", {}, plan);
+        if (!service.runsOn(project, host)) // a former backup host serves until no member archives to it
+            planServiceRemoval(service.id, context, host, "backup-server",
+                               host.has(Role::Postgres) ? QStringList() : reconfigured, plan);
+        if (!service.runsOn(project, host) || !host.has(Role::Postgres))
             continue;
-        }
         const HostFacts &facts = context.factsOf(host);
         StepBuilder step(stepId(host, "backup-server"), facts, PlanText::tr("Set up the backup server"));
         step.needs({stepId(host, "patroni"), stepId(host, "backup-schedule")});
         refuseUnusableBackupServer(context, host, step);
-        TemplateValues values;
-        values.text = {{QStringLiteral("cluster"), project.cluster},
-                       {QStringLiteral("config"), paths.first()},
-                       {QStringLiteral("data_parent"), context.dataParent(host)},
-                       {QStringLiteral("pg_port"), QString::number(project.postgres.port)}};
-        // pgBackRest sets that priority itself, and cannot raise one.
-        values.flags.insert(QStringLiteral("lowers_priority"),
-                            backupOption(project, QStringLiteral("backup"), QStringLiteral("priority")).isEmpty());
-        const QByteArray unit = renderTemplate(QStringLiteral("pgbackrest_server_CLUSTER.service"), values);
         // A restart would end a running backup.
-        runBackgroundService(
-            service.units(project).first(),
-            Files{{{paths.first(), Secret(backupServerConfig(context, host))}, {paths.last(), Secret(unit)}}}, facts,
-            step, OnChange::Reload);
+        runBackgroundService(service.units(project).first(), backupServerFiles(context, host, admitted), facts, step,
+                             OnChange::Reload);
         plan.add(std::move(step));
     }
 }

@@ -35,7 +35,9 @@ ConfiguredRepository configuredRepository(const FileFact &file, const QString &s
     repository.type = type == QLatin1String("s3")      ? RepositoryType::S3
                       : type == QLatin1String("azure") ? RepositoryType::Azure
                       : type == QLatin1String("sftp")  ? RepositoryType::Sftp
+                      : option("host-type") == u"tls"  ? RepositoryType::Host
                                                        : RepositoryType::Posix;
+    repository.host.address = option("host");
     repository.path = option("path");
     repository.s3.bucket = option("s3-bucket");
     repository.s3.endpoint = option("s3-endpoint");

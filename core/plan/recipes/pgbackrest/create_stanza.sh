@@ -31,8 +31,8 @@ status=$?
 [ "$status" -eq 55 ] && has archive && ! has backup || exit "$status"
 aside=$(mktemp -d)
 trap 'rm -rf "$aside"' EXIT
-create "$@" --repo1-type=posix --repo1-path="$aside"
-ours=$(whose --repo1-type=posix --repo1-path="$aside")
+create "$@" --reset-repo1-host --repo1-type=posix --repo1-path="$aside"
+ours=$(whose --reset-repo1-host --repo1-type=posix --repo1-path="$aside")
 found=$(whose)
 [ "$found" = "$ours" ] || {
     echo "howdah-error stanza-foreign $stanza" >&2

@@ -6,12 +6,14 @@
 #include "core/plan/recipes/recipes.h"
 
 #include "core/base/task_table.h"
+#include "core/plan/recipes/pgbackrest/backup_host_recipe.h"
 #include "core/plan/recipes/pgbackrest/repository_change.h"
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 #include "core/plan/recipes/pgbackrest/repository_trial.h"
 #include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/availability/member_check_names.h"
+#include "core/project/backup_host.h"
 #include "core/project/backup_options.h"
 #include "core/render/text_template.h"
 #include "core/resource/act.h"
@@ -56,7 +58,13 @@ QByteArray configText(const PlanContext &context, const Host &host)
     repositories += options.take(QStringLiteral("global")).toUtf8();
     const int cores = context.factsOf(host).cores;
     TemplateValues values;
-    values.flags = {{QStringLiteral("second"), project.backup.second.type != RepositoryType::None}};
+    values.flags = {{QStringLiteral("second"), project.backup.second.type != RepositoryType::None},
+                    {QStringLiteral("backup_host"), hasBackupHost(project)}};
+    auto &withoutHost = values.lists[QStringLiteral("without_host")];
+    for (const Repository &repository : repositoriesOf(project)) {
+        if (repository.type != RepositoryType::Host)
+            withoutHost.push_back({{QStringLiteral("number"), QString::number(repository.number)}});
+    }
     values.text = {
         {QStringLiteral("repositories"), QString::fromUtf8(repositories.chopped(1))},
         {QStringLiteral("process_max"), QString::number(std::clamp(cores / 2, 1, 8))},
@@ -85,8 +93,9 @@ bool isUnread(const PlanContext &context, const Host &leader, const Repository &
         return !facts.backupInfoOf(repository.number) && !facts.backupFaultOf(repository.number).isEmpty();
     };
     const FileFact &config = context.factsOf(leader).file(QLatin1String(ClusterPaths::pgbackrestConfig));
-    return context.initialized && std::ranges::all_of(context.project.withRole(Role::Postgres), hasFailed)
-           && config.content && config.content->reveal() == configText(context, leader);
+    return context.initialized && !isEmptyOnBackupHost(context, repository)
+           && std::ranges::all_of(context.project.withRole(Role::Postgres), hasFailed) && config.content
+           && config.content->reveal() == configText(context, leader);
 }
 
 /// What one member sees in a bucket is there for all. Nothing is created in a repository that is unread.
@@ -164,7 +173,7 @@ void planStanza(const PlanContext &context, const Host &leader, PlanBuilder &pla
     step.needs({stepId(leader, "patroni"), stepId(leader, "repository"), stepId(leader, "settings")});
     for (const Repository &each : repositories) {
         refuseUnsharedDirectory(context, leader, each, step);
-        if (isUnread(context, leader, each))
+        if (isUnread(context, leader, each) && !isStoppedOnBackupHost(context, each))
             plan.postpone(refusal("host-unreadable",
                                   PlanText::tr("could not read the backups in %1: %2")
                                       .arg(locationText(each), facts.backupFaultOf(each.number)),

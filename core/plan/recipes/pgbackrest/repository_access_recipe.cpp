@@ -1,6 +1,7 @@
 #include "core/facts/live/repository_access.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
+#include "core/plan/recipes/pgbackrest/shared_directory.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/resource/act.h"
 #include "core/tools/host_script.h"
@@ -20,7 +21,7 @@ void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan)
     for (const Host *host : members) {
         StepBuilder step(stepId(*host, "repository-access"), context.factsOf(*host),
                          PlanText::tr("Verify access to the backup repository"));
-        step.needs({stepId(*host, "patroni"), stepId(*context.leader, "repository")});
+        step.needs(sharedDirectorySteps(context) << stepId(*host, "patroni") << stepId(*context.leader, "repository"));
         for (const Repository &repository : repositoriesOf(project)) {
             const auto readsStanza = [&](const Host *member) {
                 const HostFacts &facts = context.factsOf(*member);
@@ -30,7 +31,9 @@ void planRepositoryAccess(const PlanContext &context, PlanBuilder &plan)
             // Creating the stanza verifies the leader's access.
             const bool createsStanza =
                 host == context.leader && std::none_of(members.begin(), members.end(), readsStanza);
-            if (repository.type == RepositoryType::Posix || readsStanza(host) || createsStanza)
+            const bool isOut =
+                repository.type == RepositoryType::Host && context.outOfService.contains(repository.host.name);
+            if (repository.type == RepositoryType::Posix || readsStanza(host) || createsStanza || isOut)
                 continue;
             const QString number = QString::number(repository.number);
             step.add(

@@ -65,13 +65,14 @@ void keepFormerBackups(const PlanContext &context, const Host &host, const Repos
         former.passphrase.isEmpty()
             ? QString()
             : PlanText::tr("Only the members keep their passphrase, so keep the present recovery kit too.");
+    Advice restore = PlanText::tr("To restore from them, create a clone with that repository as its source.");
+    if (isSameLocation(moved, wanted))
+        restore = advise(PlanText::tr("To restore from them, run %1."), {taskCommand(TaskId::Restore, arguments)});
+    else if (former.type == RepositoryType::Host)
+        restore = PlanText::tr("To restore from them, follow the runbook of the present recovery kit.");
     step.note(
         {{PlanText::tr("leaves the existing backups in %1, where they no longer expire").arg(locationText(former)),
-          joinAdvice(
-              {isSameLocation(moved, wanted)
-                   ? advise(PlanText::tr("To restore from them, run %1."), {taskCommand(TaskId::Restore, arguments)})
-                   : Advice(PlanText::tr("To restore from them, create a clone with that repository as its source.")),
-               keep})}});
+          joinAdvice({restore, keep})}});
 }
 
 void planAccessTest(const PlanContext &context, const Host &host, PlanBuilder &plan)

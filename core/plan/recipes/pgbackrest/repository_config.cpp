@@ -1,5 +1,7 @@
 #include "core/plan/recipes/pgbackrest/repository_config.h"
 
+#include "core/project/backup_host.h"
+#include "core/project/tls_names.h"
 #include "core/render/text_template.h"
 
 namespace howdah {
@@ -8,11 +10,27 @@ namespace {
 
 constexpr auto caSuffix = "-ca.pem";
 constexpr auto sftpKeySuffix = "-sftp-key";
+constexpr auto identitySuffix = "-identity.pem";
 constexpr auto knownHostsSuffix = "-known-hosts";
 
 QString repositoryFile(const Repository &repository, const char *suffix)
 {
     return repository.filePrefix + QLatin1String(suffix);
+}
+
+/// The certificate for another cluster's backup host is in one file with its key and that cluster's CA.
+QMap<QString, QString> backupHostValues(const Repository &repository)
+{
+    const QString postgres = QStringLiteral("postgres");
+    const auto file = [&](const QString &own) {
+        return repository.isOfOtherCluster ? repositoryFile(repository, identitySuffix) : own;
+    };
+    return {{QStringLiteral("host"), repository.host.address},
+            {QStringLiteral("port"), QString::number(repository.host.port)},
+            {QStringLiteral("host_config"), backupServerConfigFile(repository.stanza)},
+            {QStringLiteral("authority"), file(tlsAuthorityFile(repository.stanza))},
+            {QStringLiteral("certificate"), file(tlsCertificateFile(repository.stanza, postgres))},
+            {QStringLiteral("key"), file(tlsKeyFile(repository.stanza, postgres))}};
 }
 
 QMap<QString, QString> storeValues(const Repository &repository, const Secrets &secrets)
@@ -48,6 +66,8 @@ QMap<QString, QString> storeValues(const Repository &repository, const Secrets &
                 {QStringLiteral("user"), sftp.user},
                 {QStringLiteral("private_key_file"), repositoryFile(repository, sftpKeySuffix)},
                 {QStringLiteral("known_hosts_file"), repositoryFile(repository, knownHostsSuffix)}};
+    if (repository.type == RepositoryType::Host)
+        text = backupHostValues(repository);
     if (const int port = storeAddress(repository).port; usesHttps(repository) && port != 443)
         text.insert(QStringLiteral("storage_port"), QString::number(port));
     if (!caFileOf(repository).isEmpty())
@@ -67,6 +87,7 @@ QByteArray repositoryLines(const Repository &repository, const Secrets &secrets,
     values.flags = {{QStringLiteral("s3"), s3},
                     {QStringLiteral("azure"), repository.type == RepositoryType::Azure},
                     {QStringLiteral("sftp"), repository.type == RepositoryType::Sftp},
+                    {QStringLiteral("backup_host"), repository.type == RepositoryType::Host},
                     {QStringLiteral("posix"), repository.type == RepositoryType::Posix},
                     {QStringLiteral("keys"), s3 && keys},
                     {QStringLiteral("instance_role"), s3 && !keys},
@@ -119,6 +140,9 @@ std::vector<ManagedFile> repositoryFiles(const Repository &repository, const Sec
         return {{sftpKeyFile(repository), key, postgres, postgres, 0600},
                 {repositoryFile(repository, knownHostsSuffix), Secret(knownHostsOf(repository.sftp))}};
     }
+    if (repository.type == RepositoryType::Host && repository.isOfOtherCluster)
+        return {
+            {repositoryFile(repository, identitySuffix), secrets.value(repository.secret(secret_name::hostIdentity))}};
     if (ca.isEmpty())
         return {};
     return {{repositoryCaFile(repository), Secret(ca)}};

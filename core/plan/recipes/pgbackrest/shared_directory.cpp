@@ -3,6 +3,7 @@
 #include "core/facts/live/repository_access.h"
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/adoption/take_over.h"
+#include "core/plan/recipes/pgbackrest/backup_host_recipe.h"
 #include "core/plan/recipes/pgbackrest/configured_repository.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/plan/restore/start_from_backup.h"
@@ -181,6 +182,8 @@ QStringList sharedDirectorySteps(const PlanContext &context, const Host *member)
 {
     QStringList steps;
     for (const Repository &repository : repositoriesOf(context.project)) {
+        if (repository.type == RepositoryType::Host)
+            steps << backupHostStep(repository);
         if (repository.type != RepositoryType::Posix
             || (member != nullptr && isConfiguredWith(context, *member, repository)))
             continue;

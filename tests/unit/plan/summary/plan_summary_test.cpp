@@ -60,7 +60,7 @@ TEST(PlanSummary, DescribesANewCluster)
                    Restore test: Sun 05:00:00
   Restarts         None
   Downtime         None: the cluster is new
-  Warnings         pg1: the deployment lets clients log in as postgres, with superuser or replication privileges
+  Warnings         The deployment lets clients log in as postgres, with superuser or replication privileges
 )"));
 }
 

@@ -7,6 +7,7 @@
 #include "core/secrets/file_secret_store.h"
 #include "core/secrets/keychain_secret_store.h"
 #include "core/secrets/secret_manager.h"
+#include "core/tls/cluster_certificates.h"
 #include "core/workflow/restore/clone/clone_effects.h"
 #include "ui/document/sentence.h"
 #include "ui/widgets/forms/file_field.h"
@@ -207,7 +208,8 @@ void CloneDialog::finish(const Project &source, const Result<Secrets> &stored)
         form_->setRowVisible(passphrase_, true);
         passphrase_->setFocus();
     }
-    const Result<Secrets> secrets = stored ? secretsForClone(source, repository(), *stored) : stored;
+    const Result<Secrets> secrets =
+        stored ? secretsToClone(source, repository(), *stored, QDateTime::currentDateTimeUtc()) : stored;
     const Result<Project> clone = cloneOf(source);
     if (!secrets || !clone) {
         showError(secrets ? clone.error() : secrets.error());

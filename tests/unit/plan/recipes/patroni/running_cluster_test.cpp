@@ -100,17 +100,17 @@ TEST(RunningCluster, TagsOnlyAReplicaNofailover)
     EXPECT_EQ(plan.blocked[0].code, "unsupported-change");
 }
 
-TEST(RunningCluster, WarnsThatADatabaseKeepsItsOwner)
+TEST(RunningCluster, RefusesAnotherOwnerOfADatabase)
 {
     Project project = plainProject();
     project.postgres.databases = {Database{.name = "shop", .owner = "seller"}};
     Simulation simulation = converged(project);
     recordAs(simulation, "anna");
-    const auto namesBothOwners = testing::Contains(testing::Truly(
-        [](const Note &note) { return note.what.contains("seller") && note.what.contains("postgres"); }));
-    EXPECT_THAT(simulation.plan().notes(), testing::Not(namesBothOwners));
+    EXPECT_TRUE(simulation.plan().blocked.empty());
     simulation.project.postgres.databases[0].owner = "postgres";
-    EXPECT_THAT(simulation.plan().notes(), namesBothOwners);
+    const Plan plan = simulation.plan();
+    ASSERT_EQ(plan.blocked.size(), 1U);
+    EXPECT_EQ(plan.blocked[0].code, "unsupported-change");
 }
 
 TEST(RunningCluster, ArchivesIntoNoRepositoryOfAnother)

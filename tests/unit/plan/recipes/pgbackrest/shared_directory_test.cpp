@@ -104,9 +104,8 @@ TEST(SharedDirectory, AClusterThatDoesNotShareItIsWarnedAndCanBeRepaired)
     addMember(cluster);
     const Plan plan = cluster.plan();
     EXPECT_FALSE(isRequired(plan));
-    EXPECT_TRUE(std::ranges::any_of(plan.steps.front().notes(), [](const Note &note) {
-        return note.what.contains("/mnt/backup") && note.what.contains("pg3");
-    }));
+    EXPECT_TRUE(std::ranges::any_of(
+        plan.notes(), [](const Note &note) { return note.what.contains("/mnt/backup") && note.what.contains("pg3"); }));
 }
 
 TEST(SharedDirectory, AMissingMountGetsNoStanzaAndDoesNotDelayTheLeader)
