@@ -1,6 +1,7 @@
 #include "core/project/backup_host.h"
 
 #include "core/project/system_account.h"
+#include "core/project/tls_names.h"
 
 #include <algorithm>
 
@@ -29,6 +30,11 @@ bool hasBackupHost(const Project &project)
 QString backupAccount(const Project &project)
 {
     return systemAccount(backupAccountPrefix + project.cluster);
+}
+
+QStringList backupTlsFiles(const QString &cluster)
+{
+    return {tlsCertificateFile(cluster, backupTlsService), tlsKeyFile(cluster, backupTlsService)};
 }
 
 QString backupServerConfigFile(const QString &cluster)

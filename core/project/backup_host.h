@@ -16,6 +16,7 @@ namespace howdah {
 inline constexpr QLatin1String backupAccountPrefix("backup-");
 /// Names the files with the server's certificate; see tlsCertificateFile().
 inline constexpr QLatin1String backupTlsService("pgbackrest");
+[[nodiscard]] QStringList backupTlsFiles(const QString &cluster);
 [[nodiscard]] QString backupServerConfigFile(const QString &cluster);
 /// The name in the certificates that the cluster issues to its clones.
 [[nodiscard]] QString cloneCommonName(const Project &project);

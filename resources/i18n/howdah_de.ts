@@ -15467,6 +15467,14 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>To restore from them, follow the runbook of the present recovery kit.</source>
         <translation>Folgen Sie zur Wiederherstellung dem Runbook des jetzigen Wiederherstellungspakets.</translation>
     </message>
+    <message>
+        <source>also updates pgBackRest for the clusters of %1, which cannot archive WAL while their members have another version</source>
+        <translation>aktualisiert pgBackRest auch für die Cluster von %1, die kein WAL archivieren können, solange ihre Mitglieder eine andere Version haben</translation>
+    </message>
+    <message>
+        <source>update those clusters right after this one</source>
+        <translation>aktualisieren Sie diese Cluster direkt nach diesem</translation>
+    </message>
 </context>
 <context>
     <name>howdah::PlanSummary</name>

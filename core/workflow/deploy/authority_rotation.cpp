@@ -4,6 +4,7 @@
 #include "core/plan/recipes/service_recipe.h"
 #include "core/plan/recipes/unusable_secrets.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/backup_host.h"
 #include "core/project/tls_names.h"
 #include "core/tls/cluster_certificates.h"
 #include "core/workflow/workflow_text.h"
@@ -24,7 +25,7 @@ QStringList hostsWithoutCertificateFile(const Snapshot &snapshot)
             return facts.file(tlsCertificateFile(snapshot.project.cluster, QLatin1String(service))).kind
                    != FileKind::Absent;
         };
-        return has("etcd") || has("postgres") || has(poolerTlsService.data());
+        return has("etcd") || has("postgres") || has(poolerTlsService.data()) || has(backupTlsService.data());
     });
     return hosts;
 }

@@ -84,11 +84,6 @@ QStringList etcdTlsFiles(const QString &cluster)
             tlsUnrevokedFile(cluster)};
 }
 
-QStringList backupTlsFiles(const QString &cluster)
-{
-    return {tlsCertificateFile(cluster, backupTlsService), tlsKeyFile(cluster, backupTlsService)};
-}
-
 bool hasRulesIn(const HostFacts &facts, FirewallKind kind)
 {
     return std::ranges::any_of(facts.firewalls, [kind](const FirewallFact &firewall) {
@@ -120,8 +115,6 @@ FactRequest cleanupRequest(const Project &project, const Host &host)
     request.files << memberServiceFiles(project) << ClusterPaths::etcdUnitFile(project);
     request.directories << memberStatePaths(project) << etcdTlsFiles(project.cluster) << removalNote(project.cluster)
                         << ClusterPaths(project.cluster).etcdData(etcdDataParent(project));
-    if (host.has(Role::Backup))
-        request.directories << backupTlsFiles(project.cluster);
     request.stateDirectory = QLatin1String(recordsDirectory) + u'/' + project.cluster;
     request.files.removeDuplicates();
     request.directories.removeIf([&](const QString &path) { return request.files.contains(path); });
@@ -160,11 +153,11 @@ HostCleanup::HostCleanup(const PlanContext &context, const Host &host, bool keep
         haproxyUnit_ = haproxy.unit;
         files_ << haproxy.unitFile << haproxy.config;
     }
+    if (!host.has(Role::Postgres))
+        state_ << backupTlsFiles(project.cluster);
     if (!keepsEtcd) {
         files_ << nftablesDropIn(project.cluster) << nftablesScript(project.cluster);
         state_ << etcdTlsFiles(project.cluster);
-        if (host.has(Role::Backup))
-            state_ << backupTlsFiles(project.cluster);
         if (facts_.file(outOfServiceFile(project.cluster)).kind != FileKind::Absent)
             state_ << outOfServiceMarker(project.cluster) << outOfServiceFile(project.cluster);
         // PostgreSQL does not start without it.

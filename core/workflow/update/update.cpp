@@ -1,9 +1,11 @@
 #include "core/workflow/update/update.h"
 
 #include "core/plan/plan_text.h"
+#include "core/plan/recipes/pgbackrest/backup_host_recipe.h"
 #include "core/plan/recipes/postgres/allowed_plugins.h"
 #include "core/plan/site/site_recipe.h"
 #include "core/project/backup_host.h"
+#include "core/project/services.h"
 #include "core/project/site/peer_site.h"
 #include "core/resource/act.h"
 #include "core/resource/package_commands.h"
@@ -46,18 +48,45 @@ void planExtensions(const PlanContext &context, const QStringList &before, PlanB
     }
 }
 
+/// While the leader and a backup host have different versions, no WAL is archived. So all hosts get pgBackRest together, and first.
+/// Returns the steps.
+QStringList planPgbackrestUpdate(const PlanContext &context, const QStringList &before, PlanBuilder &plan)
+{
+    const Project &project = context.project;
+    QStringList steps;
+    for (const Host &host : project.hosts) {
+        const HostFacts &facts = context.factsOf(host);
+        const QString package = context.platformOf(host).packagesOf(Component::PgBackRest).value(0);
+        const QString newer = newerPackages(context, host).value(package);
+        const std::optional<PackageManager> manager = packageManagerOf(facts);
+        if (!hasBackupHost(project) || newer.isEmpty() || !manager)
+            continue;
+        StepBuilder step(stepId(host, "update-pgbackrest"), facts, PlanText::tr("Update %1").arg(package));
+        step.needs(before);
+        std::vector<Command> commands{manager->install({package + manager->beforeVersion + newer}, {})};
+        if (const ClusterService &server = clusterService(ServiceId::BackupServer); server.runsOn(project, host))
+            commands.push_back(startAnew(QStringLiteral("restart"), server.units(project).first()));
+        step.add(Act::always(PlanText::tr("Update %1").arg(package + u' ' + newer), commands));
+        if (const QStringList others = otherBackupServers(project, facts); !others.isEmpty())
+            step.note({{PlanText::tr("also updates pgBackRest for the clusters of %1, which cannot archive WAL "
+                                     "while their members have another version")
+                            .arg(others.join(QStringLiteral(", "))),
+                        PlanText::tr("update those clusters right after this one")}});
+        steps << step.id();
+        plan.add(std::move(step));
+    }
+    return steps;
+}
+
 std::vector<const Host *> inOrderOfUpdate(const PlanContext &context)
 {
-    enum class Turn { LeftHalfDone, WithoutData, Replica, BackupHost, WithVirtualIp, Leader };
+    enum class Turn { LeftHalfDone, WithoutData, Replica, WithVirtualIp, Leader };
     const auto turnOf = [&](const Host *host) {
         if (HostUpdate(context, *host, false).isAway())
             return Turn::LeftHalfDone;
         // After the other load balancers, so that the address moves at most once.
         if (host != context.leader && context.factsOf(*host).network.holds(context.project.haproxy.virtualIp))
             return Turn::WithVirtualIp;
-        // From its update until the leader's, the two can have different versions of pgBackRest, and then no WAL is archived.
-        if (isBackupHost(context.project, *host))
-            return Turn::BackupHost;
         return host == context.leader ? Turn::Leader : host->has(Role::Postgres) ? Turn::Replica : Turn::WithoutData;
     };
     std::vector<const Host *> order;
@@ -104,6 +133,8 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
         storeOutputPlugins(*context, plugins);
     QStringList before{plugins.id()};
     builder.add(std::move(plugins));
+    const QStringList together = planPgbackrestUpdate(*context, before, builder);
+    before += together;
     bool anyPostgres = false;
     std::vector<Evacuation> evacuations;
     for (const Host *host : inOrderOfUpdate(*context)) {
@@ -121,6 +152,8 @@ Plan planUpdate(const Project &project, const ClusterFacts &facts, const PlanInp
     if (!mayBeStandbySite(*context) && (anyPostgres || hasOldExtensions(*context)))
         planExtensions(*context, before, builder);
     Plan plan = builder.finish(redactor);
+    for (Step &step : plan.steps)
+        step.uninterruptible = together.contains(step.id);
     for (const Evacuation &evacuation : evacuations)
         evacuate(plan, *context, evacuation);
     return plan;

@@ -175,7 +175,7 @@ class Journey:
         p = self.person
         p.press("Monitor")
         p.await_text(HEALTHY, 60)
-        p.await_text("/backup/journey", 60)
+        p.await_text("Backups, lb1, OK", 60)
         p.picture(self.work / "monitor.png")
         self.tell("the topology shows the backup host")
 

@@ -1,6 +1,8 @@
 #include "ui/monitor/scaling/new_host_dialog.h"
 
+#include "core/plan/backup_space.h"
 #include "core/plan/planner.h"
+#include "core/project/backup_host.h"
 #include "ui/document/sentence.h"
 #include "ui/monitor/close_behind.h"
 #include "ui/monitor/scaling/new_host_disks.h"
@@ -258,6 +260,8 @@ void NewHostDialog::confirmed(const Consent & /*consent*/)
         old.isEmpty() ? tr("Add replica %1").arg(host.name) : tr("Replace %1 with %2").arg(old, host.name), {},
         [&](Project &edited) {
             edited = isRunning ? withSuccessor(edited, host, old) : withNewHost(edited, host, old);
+            for (const Repository &repository : repositoriesOn(edited, host))
+                useBackupHost(edited, repository.number, host.name, {{host.name, *facts_}});
         });
     workspace().knowledge.setAnswer(host.name, *facts_);
     accept();

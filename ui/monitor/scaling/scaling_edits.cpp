@@ -28,6 +28,15 @@ QString nextHostName(const Project &project, const QString &model)
     return stem + QString::number(highest + 1).rightJustified(parts.capturedLength(2), QLatin1Char('0'));
 }
 
+void passOnTasks(Project &project, const QString &from, const QString &to)
+{
+    for (QString *name : {&project.backup.test.host, &project.backup.host.name, &project.backup.second.host.name}) {
+        if (!from.isEmpty() && *name == from)
+            *name = to;
+    }
+    std::ranges::replace(project.monitoring.hosts, from, to);
+}
+
 } // namespace
 
 Host suggestedHost(const Project &project, const QString &replaced)
@@ -58,9 +67,7 @@ Project withNewHost(Project project, const Host &host, const QString &replaced)
     }
     const bool wasAdopted = !old->adopt.isEmpty();
     *old = host;
-    if (project.backup.test.host == replaced)
-        project.backup.test.host = host.name;
-    std::ranges::replace(project.monitoring.hosts, replaced, host.name);
+    passOnTasks(project, replaced, host.name);
     forgetMember(project, replaced, wasAdopted);
     return project;
 }
@@ -71,9 +78,7 @@ Project withSuccessor(Project project, const Host &host, const QString &replaced
     const auto added = project.hosts.insert(old == project.hosts.end() ? old : old + 1, host);
     if (added->roles.size() > 1)
         added->roles.erase(Role::Etcd);
-    if (project.backup.test.host == replaced)
-        project.backup.test.host = host.name;
-    std::ranges::replace(project.monitoring.hosts, replaced, host.name);
+    passOnTasks(project, replaced, host.name);
     return project;
 }
 

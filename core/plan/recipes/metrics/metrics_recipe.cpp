@@ -20,6 +20,7 @@
 #include "core/resource/originals.h"
 #include "core/resource/service.h"
 #include "core/tools/host_script.h"
+#include "core/project/backup_host.h"
 
 namespace howdah {
 
@@ -83,6 +84,8 @@ CollectorInputs collectorInputsOf(const PlanContext &context, const Host &host)
     }
     if (runsPooler(context.project, host))
         inputs.certificates << tlsCertificateFile(cluster, poolerTlsService);
+    if (isBackupHost(context.project, host))
+        inputs.certificates << tlsCertificateFile(cluster, backupTlsService);
     if (usesCompanyCa(context.project) && host.has(Role::Postgres))
         inputs.certificates << tlsCertificateFile(cluster, companyServerService);
     if (usesCompanyCa(context.project) && runsPooler(context.project, host))

@@ -9,6 +9,7 @@
 #include "core/plan/plan_text.h"
 #include "core/plan/recipes/os/disk_recipe.h"
 #include "core/plan/recipes/patroni/await_member.h"
+#include "core/plan/recipes/pgbackrest/backup_host_recipe.h"
 #include "core/plan/recipes/recipes.h"
 #include "core/project/backup_host.h"
 #include "core/project/layout/disk_layout.h"
@@ -130,6 +131,8 @@ Change moveChange(const PlanContext &context, const Host &host, const DiskMove &
         if (clusterService(id).runsOn(project, host))
             arguments << clusterService(id).units(project);
     }
+    if (host.has(Role::Backup)) // each has the old file system mounted in its sandbox
+        arguments << otherBackupServers(project, context.factsOf(host));
     Change change;
     change.restarts << (host.has(Role::Postgres) ? QStringLiteral("PostgreSQL") : QStringLiteral("pgBackRest"));
     if (hasEtcdData(context, host, move)) {

@@ -2,6 +2,7 @@
 
 #include "core/plan/recipes/packages/covered_versions.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/backup_host.h"
 #include "core/project/monitoring/monitoring.h"
 
 #include <QRegularExpression>
@@ -71,7 +72,7 @@ QStringList activeOn(const HostFacts &facts, const QString &ownFile)
 bool needsYumRepository(YumUsers users, const Project &project, const Platform &platform, const Host *host)
 {
     if (host == nullptr || host->has(Role::Postgres) || !project.packages.extra.isEmpty()
-        || (runsPooler(project, *host) && users != YumUsers::Extras))
+        || ((runsPooler(project, *host) || isBackupHost(project, *host)) && users != YumUsers::Extras))
         return true;
     if (users == YumUsers::Extras)
         return host->has(Role::Etcd) || platform.modules == Modules::On;

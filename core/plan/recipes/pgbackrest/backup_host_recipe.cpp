@@ -66,6 +66,15 @@ void refuseOtherBackupServer(const Project &project, const HostFacts &facts, Ste
                     PlanText::tr("Each cluster has its own server. Set backup.server_port to another port.")));
 }
 
+/// After a reinstallation, the deployment mounts a disk whose files may belong to the former UID of the account.
+bool isOnFormerDisk(const Host &host, const HostFacts &facts, const Repository &repository)
+{
+    return std::ranges::any_of(host.devices.keys(), [&](const QString &mountPoint) {
+        const BlockDevice *device = facts.device(host.devices.value(mountPoint));
+        return device != nullptr && !device->isBlank() && isUnmountedAbove(mountPoint, repository.path, facts);
+    });
+}
+
 /// A directory that another account owns may be in use, so only one of root or of a deleted account is taken over.
 void addOwnDirectory(const Project &project, const Host &host, const HostFacts &facts, const Repository &repository,
                      StepBuilder &step)
@@ -81,7 +90,8 @@ void addOwnDirectory(const Project &project, const Host &host, const HostFacts &
     const bool isFree = found.kind != FileKind::Directory || found.owner == account
                         || (found.empty && !found.owner.startsWith(backupAccountPrefix));
     const bool isOrphaned = found.owner == u"root" || found.owner == u"UNKNOWN" || found.owner.toInt() > 0;
-    if (!isFree && isOrphaned && facts.file(archiveInfoFile(repository)).kind == FileKind::File)
+    const bool hasBackups = facts.file(archiveInfoFile(repository)).kind == FileKind::File;
+    if ((!isFree && isOrphaned && hasBackups) || isOnFormerDisk(host, facts, repository))
         step.add(Act::always(
             PlanText::tr("Give the backups in %1 to the account %2").arg(repository.path, account),
             {Command::script(hostScript("take_over_repository.sh"), {repository.path, account, repository.stanza})
@@ -139,13 +149,24 @@ void askForBackupHost(const Project &project, const Host &host, FactRequest &req
 {
     if (host.has(Role::Backup))
         request.directories << formattedMountPoints(project, host);
+    if (!host.has(Role::Postgres))
+        request.files << backupTlsFiles(project.cluster);
     for (const Repository &repository : repositoriesOn(project, host)) {
         request.users << backupAccount(project);
-        request.files << tlsCertificateFile(project.cluster, backupTlsService)
-                      << tlsKeyFile(project.cluster, backupTlsService);
         request.directories << repository.path << archiveInfoFile(repository);
         request.measured << repository.path;
     }
+}
+
+QStringList otherBackupServers(const Project &project, const HostFacts &facts)
+{
+    QStringList units;
+    for (const Listener &listener : facts.listeners) {
+        if (listener.unit.startsWith(u"pgbackrest_server_") && listener.unit != backupServerUnitOf(project))
+            units << listener.unit;
+    }
+    units.removeDuplicates();
+    return units;
 }
 
 QString backupHostStep(const Repository &repository)

@@ -8,6 +8,9 @@ namespace howdah {
 
 void askForBackupHost(const Project &project, const Host &host, FactRequest &request);
 
+/// The units of the other clusters' servers that run on a backup host.
+[[nodiscard]] QStringList otherBackupServers(const Project &project, const HostFacts &facts);
+
 /// <host>/backup-host: the account, directories and server, which admits the members' present and new certificates.
 void planBackupHosts(const PlanContext &context, PlanBuilder &plan);
 [[nodiscard]] QString backupHostStep(const Repository &repository);

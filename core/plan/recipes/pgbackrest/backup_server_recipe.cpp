@@ -9,12 +9,35 @@
 #include "core/project/network_address.h"
 #include "core/project/tls_names.h"
 #include "core/render/text_template.h"
+#include "core/resource/act.h"
 #include "core/tls/certificate.h"
 #include "core/tls/cluster_certificates.h"
 
 #include <QCryptographicHash>
 
 namespace howdah {
+
+namespace {
+
+/// `after`: a former backup host serves until no member archives to it.
+void removeBackupServer(const PlanContext &context, const Host &host, const QStringList &after, PlanBuilder &plan)
+{
+    const HostFacts &facts = context.factsOf(host);
+    StepBuilder step(stepId(host, "backup-server"), facts,
+                     PlanText::tr("Remove %1").arg(titleOf(clusterService(ServiceId::BackupServer))));
+    step.needs(after);
+    if (isServiceInstalled(ServiceId::BackupServer, context.project, facts))
+        removeService(ServiceId::BackupServer, context.project, facts, step);
+    QStringList keys = backupTlsFiles(context.project.cluster);
+    keys.removeIf([&](const QString &path) { return facts.file(path).kind != FileKind::File; });
+    if (!keys.isEmpty())
+        step.add(Act::always(PlanText::tr("Remove %1").arg(keys.join(QStringLiteral(", "))),
+                             {Command::program(QStringList{QStringLiteral("rm"), QStringLiteral("-f")} + keys)}));
+    if (step.changes())
+        plan.add(std::move(step));
+}
+
+} // namespace
 
 QString memberCommonName(const PlanContext &context, const Host &member)
 {
@@ -88,9 +111,8 @@ void planBackupServers(const PlanContext &context, PlanBuilder &plan)
         reconfigured << stepId(*member, "patroni");
     }
     for (const Host &host : project.hosts) {
-        if (!service.runsOn(project, host)) // a former backup host serves until no member archives to it
-            planServiceRemoval(service.id, context, host, "backup-server",
-                               host.has(Role::Postgres) ? QStringList() : reconfigured, plan);
+        if (!service.runsOn(project, host))
+            removeBackupServer(context, host, host.has(Role::Postgres) ? QStringList() : reconfigured, plan);
         if (!service.runsOn(project, host) || !host.has(Role::Postgres))
             continue;
         const HostFacts &facts = context.factsOf(host);

@@ -10,7 +10,9 @@ replace_programs() {
     for file; do
         grep -qsF "$from_bin" "$file" || continue
         cp -a "$file" "$file.howdah-new"
-        sed "s|$from_bin|$to_bin|g" "$file" >"$file.howdah-new"
+        # The last argument of the metrics collector lists the packages.
+        sed -e "s|$from_bin|$to_bin|g" -e :package -e "/^set -- /s/\\([^0-9]\\)$from\\b\\([^']*' \"\$@\"\\)\$/\\1$to\\2/" -e 't package' \
+            "$file" >"$file.howdah-new"
         sync "$file.howdah-new"
         mv -fT "$file.howdah-new" "$file"
     done

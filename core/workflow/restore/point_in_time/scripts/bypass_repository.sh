@@ -26,6 +26,8 @@ UNIT
 systemctl -q enable pgbackrest_bypass.service
 override=$(for command in archive-push archive-get restore; do
     printf '[%s:%s]\nrepo%s-type=posix\nrepo%s-path=/nonexistent/repository-%s-is-down\n' "$1" "$command" "$down" "$down" "$down"
+    # Without its CA, pgBackRest does not try to connect to a backup host.
+    ! grep -qx "repo$down-host-type=tls" /etc/pgbackrest.conf || echo "repo$down-host-ca-file=/nonexistent/repository-$down-is-down"
 done)
 printf '# Bypassed repository: %s\n%s\n' "$down" "$override" >>/etc/pgbackrest.conf
 systemctl restart pgbackrest_bypass.service

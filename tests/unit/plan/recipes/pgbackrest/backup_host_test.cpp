@@ -2,6 +2,7 @@
 #include "core/project/backup_host.h"
 #include "core/project/validation.h"
 #include "core/tls/cluster_certificates.h"
+#include "core/workflow/update/update.h"
 #include "tests/unit/plan/scenarios.h"
 
 #include <gtest/gtest.h>
@@ -119,6 +120,43 @@ TEST(BackupHost, RefusesAnotherVersionUnlessItServesAlready)
     running.run();
     running.facts["lb1"].installed["pgbackrest"] = "2.57.0-1";
     EXPECT_EQ(refusals(running), QStringList());
+}
+
+TEST(BackupHost, LosesItsKeyWithItsRepositoryButKeepsTheBackups)
+{
+    Simulation simulation = newCluster();
+    simulation.run();
+    const QString directory = simulation.project.backup.path;
+    simulation.project.backup = fullProject().backup;
+    simulation.inputs.secrets.insert("backup/s3-key", Secret(QByteArray("key")));
+    simulation.inputs.secrets.insert("backup/s3-key-secret", Secret(QByteArray("secret")));
+    EXPECT_TRUE(waitsFor(simulation.plan(), "lb1/backup-server", "pg3/patroni"));
+    simulation.run([](const Step &step) { return step.host == "lb1"; });
+    for (const QString &path : backupTlsFiles(simulation.project.cluster))
+        EXPECT_EQ(simulation.facts["lb1"].file(path).kind, FileKind::Absent);
+    EXPECT_EQ(simulation.facts["lb1"].file(directory).kind, FileKind::Directory);
+}
+
+TEST(BackupHost, GetsANewPgbackrestTogetherWithTheMembers)
+{
+    Simulation simulation = newCluster();
+    simulation.run();
+    for (HostFacts &host : simulation.facts) {
+        host.candidates = host.installed;
+        host.candidates["pgbackrest"] = "2.57.0-1";
+    }
+    const Plan plan = planUpdate(simulation.project, simulation.facts, simulation.inputs, false);
+    QStringList together;
+    for (const Step &step : plan.steps) {
+        if (step.uninterruptible)
+            together << step.host;
+    }
+    together.sort();
+    EXPECT_EQ(together, QStringList({"lb1", "pg1", "pg2", "pg3"}));
+
+    simulation.facts["lb1"].candidates["pgbackrest"] = "2.56.0-1";
+    const Plan refused = planUpdate(simulation.project, simulation.facts, simulation.inputs, false);
+    EXPECT_EQ(std::ranges::count(refused.blocked, "version-mismatch", &Error::code), 1);
 }
 
 TEST(BackupHost, MustBeAHostOfItsOwnWithTls)
