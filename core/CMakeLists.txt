@@ -30,8 +30,8 @@ howdah_core_library(preflight howdah_plan)
 howdah_core_library(protection howdah_kit howdah_preflight)
 howdah_core_library(run howdah_plan)
 howdah_core_library(adopt howdah_plan howdah_cluster)
-howdah_core_library(history howdah_run howdah_cluster)
 howdah_core_library(workflow howdah_run howdah_adopt)
+howdah_core_library(history howdah_workflow)
 
 target_link_libraries(howdah_base PRIVATE PkgConfig::sodium)
 # Qt Network is used for QHostAddress only. It loads its plugins (TLS, network information) on first use, which never happens.

@@ -56,6 +56,7 @@ struct DeployOptions {
     PeerOptions peer{};
     std::optional<int>
         revertTo{}; ///< first puts the settings of this revision into the project; 0 = the one before the latest
+    QString revertedSetting{}; ///< with revertTo: the only one
 };
 
 struct UpdateOptions {
@@ -85,6 +86,7 @@ struct ActivityOptions {
     int terminate = 0; ///< --terminate: the session that ends
     bool idle = false;
     bool queries = false; ///< --queries: those that took most time, instead of the sessions
+    QString around{};     ///< with queries: the time between two periods that are compared
 };
 
 struct ImportOptions {

@@ -151,6 +151,8 @@ int main(int argc, char **argv)
     int revision = 0;
     revert->add_option("--to", revision, "Revision, as listed by history (default: the one before the latest)")
         ->check(CLI::Range(1, std::numeric_limits<int>::max()));
+    arguments.text(revert, "--setting", deployOptions.revertedSetting,
+                   "Revert only this key (default revision: the one before its last change)");
     asForDeploy(revert);
     revert->footer(
         "Lists what it cannot undo, and changes the project file only after you confirm. Other pending project "
@@ -272,6 +274,9 @@ int main(int argc, char **argv)
     activity
         ->add_flag("--queries", activityOptions.queries, "Show the top queries by total time, from pg_stat_statements")
         ->excludes("--cancel", "--terminate");
+    arguments.text(activity, "--around", activityOptions.around, "Compare the queries before and after this time")
+        ->type_name("TIME")
+        ->needs("--queries");
     activity->add_flag("--idle", activityOptions.idle, "Include idle sessions")->excludes("--queries");
     activity->add_flag("-y,--yes", common.assumeYes, "Do not ask for confirmation");
     activity->callback([&] { code = runActivity(common, activityOptions); });

@@ -184,12 +184,10 @@ Redactor Session::redactor() const
     return Redactor(knownSecrets().value_or(Secrets()));
 }
 
-Result<Survey> Session::look(const Transports &known, bool testsLinks) const
+Result<Survey> Session::look(const Transports &known) const
 {
-    const auto request = [testsLinks](const Project &project, const Host &host) {
-        FactRequest all = watchRequest(project, host, Look::Repository);
-        all.links = testsLinks ? linksOf(project, host) : QStringList();
-        return all;
+    const auto request = [](const Project &project, const Host &host) {
+        return watchRequest(project, host, Look::Repository);
     };
     return checked(survey(project_, connect_, known, {false, common_.knownHostsFile, true, request}, {}, stop()),
                    false);
@@ -199,15 +197,6 @@ void Session::connectWith(SshOptions options)
 {
     connect_ = sshTransportFactory(std::make_shared<TerminalInteraction>(!common_.noInput, common_.acceptNewKeys),
                                    std::move(options));
-}
-
-void Session::compressConnections()
-{
-    connect_ = [plain = connect_](HostAddress address, const std::stop_token &stop) {
-        address.compress = true;
-        address.isAutomatic = true;
-        return plain(address, stop);
-    };
 }
 
 Result<Survey> Session::checkHealth(const Transports &known) const

@@ -42,12 +42,10 @@ public:
     [[nodiscard]] Result<Survey> ask(bool mustAll, const Transports &known = {}, bool candidates = false) const;
 
     /// Asks every host what its services do now: less, and faster. Hosts that do not answer are among the failures.
-    [[nodiscard]] Result<Survey> look(const Transports &known = {}, bool testsLinks = false) const;
+    [[nodiscard]] Result<Survey> look(const Transports &known = {}) const;
     /// As look(), with the health checks.
     [[nodiscard]] Result<Survey> checkHealth(const Transports &known) const;
     void connectWith(SshOptions options);
-    /// Later connections are for repeated polls: compressed, and not retried after a refused login.
-    void compressConnections();
     /// New connections to the hosts, for a workflow; with `peer`, also to those of the other site.
     [[nodiscard]] ClusterSession cluster(std::optional<Project> peer = {}) const;
 

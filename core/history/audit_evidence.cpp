@@ -112,6 +112,8 @@ AuditEvidence gatherEvidence(const Project &project, int days, const TransportFa
     evidence.journal = ClusterJournal::of(project.id).read(evidence.since, &evidence.journalLacks);
     addHostHistory(evidence, readHostHistory(project, found.transports, stop));
     addRuns(evidence, journalFolder());
+    evidence.incidents = readIncidentEvidence(project, found, evidence.since, std::chrono::seconds(30), stop);
+    evidence.access = readAccessReport(project, found, stop);
     return evidence;
 }
 

@@ -2,8 +2,10 @@
 
 #include "core/cluster/journal/host_history.h"
 #include "core/facts/facts.h"
+#include "core/history/incident_evidence.h"
 #include "core/project/project.h"
 #include "core/remote/transport.h"
+#include "core/workflow/users/access_report.h"
 
 namespace howdah {
 
@@ -18,6 +20,8 @@ struct AuditEvidence {
     QDateTime now{};
     QString who{};                 ///< makes the report
     QStringList unreadHistories{}; ///< hosts
+    IncidentEvidence incidents{};
+    AccessReport access{};
 };
 
 /// One look at every host, which changes nothing, and this computer's journals of the last days. What cannot be had is part of the evidence.

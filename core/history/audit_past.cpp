@@ -1,7 +1,7 @@
 #include "core/history/audit_sections.h"
 
 #include "core/base/amount.h"
-#include "core/cluster/journal/events.h"
+#include "core/cluster/incident/incident_text.h"
 #include "core/cluster/status/restorable.h"
 #include "core/cluster/status/restore_tests.h"
 #include "core/project/repositories.h"
@@ -121,23 +121,18 @@ ReportSection restores(const AuditEvidence &evidence)
     return askedFor(evidence, HistoryText::tr("Restore attempts"), true);
 }
 
-ReportSection leaders(const AuditEvidence &evidence)
+ReportSection incidents(const AuditEvidence &evidence)
 {
-    ReportSection section{
-        HistoryText::tr("Leader changes"),
-        {HistoryText::tr("When"), HistoryText::tr("New leader"), HistoryText::tr("Previous timeline")},
-        HistoryText::tr("No leader changes in Patroni’s history for this period.")};
-    std::optional<QJsonArray> history;
-    for (const HostFacts &host : evidence.facts) {
-        if (host.patroniHistory && (!history || host.patroniHistory->size() > history->size()))
-            history = host.patroniHistory;
-    }
-    if (!history)
+    ReportSection section{HistoryText::tr("Incidents and changes of the leader"),
+                          {HistoryText::tr("Start"), HistoryText::tr("Duration"), HistoryText::tr("What")},
+                          HistoryText::tr("The hosts have no record of any in this period.")};
+    section.lacks = evidence.incidents.unread;
+    if (std::ranges::none_of(evidence.facts, [](const HostFacts &host) { return host.patroniHistory.has_value(); }))
         section.lacks << HistoryText::tr("Could not read Patroni’s history from any member.");
-    for (const TimelineEnd &end : timelineEnds(history.value_or(QJsonArray()))) {
-        if (!end.when.isValid() || end.when >= evidence.since)
-            section.rows << QStringList{timeText(end.when), orUnknown(end.newLeader), QString::number(end.timeline)};
-    }
+    for (const Incident &incident :
+         incidentsSince(evidence.project, evidence.facts, evidence.incidents, evidence.since))
+        section.rows << QStringList{timeText(incident.from), orUnknown(incidentDuration(incident)),
+                                    (QStringList{incidentText(incident)} + incidentDetails(incident)).join(u' ')};
     return section;
 }
 

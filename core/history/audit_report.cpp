@@ -108,8 +108,9 @@ AuditReport auditReport(const AuditEvidence &evidence)
                            .arg(audit::timeText(evidence.now), evidence.who),
                        {summarySection(evidence, status, alerts), alertSection(alerts),
                         audit::members(evidence, status), audit::versions(evidence), audit::certificates(evidence),
+                        audit::roles(evidence), audit::grants(evidence), audit::accessRules(evidence),
                         audit::backups(evidence, status), audit::restoreTests(evidence, status),
-                        audit::restores(evidence), audit::leaders(evidence), audit::drills(evidence),
+                        audit::restores(evidence), audit::incidents(evidence), audit::drills(evidence),
                         audit::problems(evidence), audit::operations(evidence), audit::settings(evidence)}};
     for (ReportSection &section : report.sections) {
         redactAll(section.lacks);

@@ -17,11 +17,16 @@ namespace howdah::audit {
 [[nodiscard]] ReportSection certificates(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection settings(const AuditEvidence &evidence);
 
+// Who can do what.
+[[nodiscard]] ReportSection roles(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection grants(const AuditEvidence &evidence);
+[[nodiscard]] ReportSection accessRules(const AuditEvidence &evidence);
+
 // What has happened.
+[[nodiscard]] ReportSection incidents(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection backups(const AuditEvidence &evidence, const ClusterStatus &status);
 [[nodiscard]] ReportSection restores(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection restoreTests(const AuditEvidence &evidence, const ClusterStatus &status);
-[[nodiscard]] ReportSection leaders(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection drills(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection problems(const AuditEvidence &evidence);
 [[nodiscard]] ReportSection operations(const AuditEvidence &evidence);

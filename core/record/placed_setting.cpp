@@ -104,6 +104,20 @@ void removeSetting(YamlValue &document, const PlacedSetting &setting)
     putAtDepth(document, setting, 0, true);
 }
 
+QStringList flowParts(const QString &text)
+{
+    QStringList parts;
+    qsizetype depth = 0;
+    for (const QString &piece : text.mid(1).chopped(1).split(QStringLiteral(", "))) {
+        if (depth == 0)
+            parts << piece;
+        else
+            parts.last() += QStringLiteral(", ") + piece;
+        depth += piece.count(u'[') + piece.count(u'{') - piece.count(u']') - piece.count(u'}');
+    }
+    return text.size() > 2 ? parts : QStringList();
+}
+
 QString flowText(const YamlValue &value)
 {
     QStringList parts;

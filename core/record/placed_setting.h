@@ -26,5 +26,7 @@ void removeSetting(YamlValue &document, const PlacedSetting &setting);
 
 /// The value on one line, as the record stores it. Nothing is quoted, so different values can have the same text.
 [[nodiscard]] QString flowText(const YamlValue &value);
+/// Splits the flowText() of a list or map at the commas that are in no further brackets.
+[[nodiscard]] QStringList flowParts(const QString &text);
 
 } // namespace howdah

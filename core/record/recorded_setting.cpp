@@ -42,21 +42,6 @@ std::optional<YamlValue> rulesFromFlow(const QString &text)
     return rules;
 }
 
-/// Splits the inside of a list or map at the commas that are in no further brackets.
-QStringList flowParts(const QString &text)
-{
-    QStringList parts;
-    qsizetype depth = 0;
-    for (const QString &piece : text.mid(1).chopped(1).split(QStringLiteral(", "))) {
-        if (depth == 0)
-            parts << piece;
-        else
-            parts.last() += QStringLiteral(", ") + piece;
-        depth += piece.count(u'[') + piece.count(u'{') - piece.count(u']') - piece.count(u'}');
-    }
-    return text.size() > 2 ? parts : QStringList();
-}
-
 /// A user's settings are free text: "{a: x, b: y}" could also be one setting with the value "x, b: y".
 std::optional<YamlValue> userSettingsFromFlow(const QString &text)
 {

@@ -87,31 +87,6 @@ void keepLogins(const Project &now, Project &earlier, std::vector<RevertLimit> &
     }
 }
 
-/// The recorded project with every setting that can be reverted.
-Result<Project> earlierProject(const ClusterRecord &record, int revision, std::vector<RevertLimit> &limits)
-{
-    const QMap<QString, PlacedSetting> now = placedSettings(record.project);
-    YamlValue document = projectDocument(record.project);
-    for (const RecordedChange &change : changesAfter(record, revision)) {
-        if (const std::optional<RevertLimit> limit = undoChange(document, now, change))
-            limits.push_back(*limit);
-    }
-    Result<Project> earlier = parseProject(writeYaml(document), RecordText::tr("revision %1").arg(revision));
-    if (!earlier)
-        return earlier;
-    keepLogins(record.project, *earlier, limits);
-    QStringList secrets;
-    for (const Revision &later : record.revisions)
-        secrets += later.number > revision ? replacedSecrets(later) : QStringList();
-    secrets.removeDuplicates();
-    if (!secrets.isEmpty())
-        limits.push_back(
-            {RevertLimit::Kind::Secret,
-             {},
-             RecordText::tr("These secrets keep their new values: %1.").arg(secrets.join(QStringLiteral(", ")))});
-    return sharedProject(*earlier);
-}
-
 /// The failover preset stands for the other keys, so a mixture of reverted and edited ones would be a timing that nobody chose.
 QStringList keysToTake(const std::vector<RecordedChange> &changes)
 {
@@ -128,8 +103,48 @@ QStringList keysToTake(const std::vector<RecordedChange> &changes)
     return keys;
 }
 
-Result<int> revisionToRevertTo(const ClusterRecord &record, int wanted)
+/// The recorded project with every setting that can be reverted.
+Result<Project> earlierProject(const ClusterRecord &record, int revision, const QString &setting,
+                               std::vector<RevertLimit> &limits)
 {
+    const QStringList only = keysToTake({{setting, {}, {}}});
+    const QMap<QString, PlacedSetting> now = placedSettings(record.project);
+    YamlValue document = projectDocument(record.project);
+    for (const RecordedChange &change : changesAfter(record, revision)) {
+        if (!setting.isEmpty() && !only.contains(change.key))
+            continue;
+        if (const std::optional<RevertLimit> limit = undoChange(document, now, change))
+            limits.push_back(*limit);
+    }
+    Result<Project> earlier = parseProject(writeYaml(document), RecordText::tr("revision %1").arg(revision));
+    if (!earlier)
+        return earlier;
+    keepLogins(record.project, *earlier, limits);
+    QStringList secrets;
+    for (const Revision &later : record.revisions)
+        secrets += later.number > revision && setting.isEmpty() ? replacedSecrets(later) : QStringList();
+    secrets.removeDuplicates();
+    if (!secrets.isEmpty())
+        limits.push_back(
+            {RevertLimit::Kind::Secret,
+             {},
+             RecordText::tr("These secrets keep their new values: %1.").arg(secrets.join(QStringLiteral(", ")))});
+    return sharedProject(*earlier);
+}
+
+Result<int> revisionToRevertTo(const ClusterRecord &record, int wanted, const QString &setting)
+{
+    const auto last = std::find_if(record.revisions.rbegin(), record.revisions.rend(), [&](const Revision &one) {
+        return std::ranges::count(one.settings, setting, &RecordedChange::key) > 0;
+    });
+    if (!setting.isEmpty() && last == record.revisions.rend())
+        return fail(
+            ErrorKind::Usage,
+            RecordText::tr("no recorded deployment of cluster %1 has changed %2")
+                .arg(record.project.cluster, shortLine(setting)),
+            RecordText::tr("Name the setting by its key, such as postgres.parameters.work_mem or postgres.users[bi]."));
+    if (!setting.isEmpty() && wanted == 0)
+        wanted = last->number - 1;
     const int revision = wanted == 0 ? record.latest().number - 1 : wanted;
     if (revision >= record.revisions.front().number && revision <= record.latest().number)
         return revision;
@@ -146,6 +161,12 @@ Result<int> revisionToRevertTo(const ClusterRecord &record, int wanted)
 
 } // namespace
 
+QString Revert::title() const
+{
+    return setting.isEmpty() ? RecordText::tr("Revert to revision %1").arg(revision)
+                             : RecordText::tr("Revert one setting to revision %1").arg(revision);
+}
+
 QStringList Revert::limitLines() const
 {
     QStringList lines;
@@ -155,13 +176,14 @@ QStringList Revert::limitLines() const
 }
 
 Result<Revert> planRevert(const ClusterRecord &record, int revision, const Project &project,
-                          const ProjectOrigin &origin, const FileContents &contents)
+                          const ProjectOrigin &origin, const FileContents &contents, const QString &setting)
 {
-    const Result<int> number = revisionToRevertTo(record, revision);
+    const Result<int> number = revisionToRevertTo(record, revision, setting);
     if (!number)
         return fail(number.error());
     Revert revert{*number, project};
-    const Result<Project> earlier = earlierProject(record, *number, revert.limits);
+    revert.setting = setting;
+    const Result<Project> earlier = earlierProject(record, *number, setting, revert.limits);
     if (!earlier)
         return fail(earlier.error());
     const ProjectSettings now = settingsOf(record.project);

@@ -18,14 +18,17 @@ struct Revert {
     std::vector<RecordedChange> keptEdits{}; ///< other undeployed edits, which are deployed too
     /// For the front of ProjectOrigin::versions. The project would otherwise be refused as older than the cluster.
     QString revertedDigest{};
+    QString setting{}; ///< the only one that is reverted; "" = all
 
+    [[nodiscard]] QString title() const;
     [[nodiscard]] QStringList limitLines() const;
 };
 
-/// `revision`: 0 = the one before the latest. `contents` are those of the project's local files. Pure.
+/// `revision`: 0 = the one before the latest, or before the last change of `setting`. `contents` are those of the project's local files. Pure.
 /// Errors: Usage, if the record has no such revision; Blocked, if the project lacks other changes of other users, or if all that has changed
 /// since is among the limits.
 [[nodiscard]] Result<Revert> planRevert(const ClusterRecord &record, int revision, const Project &project,
-                                        const ProjectOrigin &origin, const FileContents &contents = {});
+                                        const ProjectOrigin &origin, const FileContents &contents = {},
+                                        const QString &setting = {});
 
 } // namespace howdah

@@ -7195,6 +7195,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <source>resumed</source>
         <translation>fortgesetzt</translation>
     </message>
+    <message>
+        <source>restore point “%1”</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>howdah::ExpectedFailover</name>
@@ -7767,22 +7771,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Wiederherstellungsversuche</translation>
     </message>
     <message>
-        <source>Leader changes</source>
-        <translation>Leader-Wechsel</translation>
-    </message>
-    <message>
-        <source>New leader</source>
-        <translation>Neuer Leader</translation>
-    </message>
-    <message>
-        <source>Previous timeline</source>
-        <translation>Vorherige Zeitleiste</translation>
-    </message>
-    <message>
-        <source>No leader changes in Patroni’s history for this period.</source>
-        <translation>Keine Leader-Wechsel für diesen Zeitraum im Patroni-Verlauf.</translation>
-    </message>
-    <message>
         <source>Could not read Patroni’s history from any member.</source>
         <translation>Konnte den Patroni-Verlauf von keinem Mitglied lesen.</translation>
     </message>
@@ -8153,6 +8141,126 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>tar failed</source>
         <translation>tar ist fehlgeschlagen</translation>
+    </message>
+    <message>
+        <source>Could not read the roles on the leader.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Roles</source>
+        <translation type="unfinished">Rollen</translation>
+    </message>
+    <message>
+        <source>Can log in</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Attributes</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Member of</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Can connect to</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access in the project</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>“Can connect to” covers the databases of the project, and postgres.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>yes</source>
+        <translation type="unfinished">ja</translation>
+    </message>
+    <message>
+        <source>no</source>
+        <translation type="unfinished">nein</translation>
+    </message>
+    <message>
+        <source>Privileges that differ from the project</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Role or database</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>None found for the users and databases of the project.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Access rules</source>
+        <translation type="unfinished">Zugriffsregeln</translation>
+    </message>
+    <message>
+        <source>Server</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Rule</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The first rule that matches decides. PostgreSQL’s are those of Patroni’s dynamic configuration.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Could not read PostgreSQL’s rules.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Incidents and changes of the leader</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Start</source>
+        <translation type="unfinished">Start</translation>
+    </message>
+    <message>
+        <source>Duration</source>
+        <translation type="unfinished">Dauer</translation>
+    </message>
+    <message>
+        <source>The hosts have no record of any in this period.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>could not read the systemd journal on %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>cluster %1 has no Prometheus that keeps its history</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Set monitoring.prometheus to true, and deploy.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>query Prometheus</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Prometheus on %1 did not answer the query</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Deploy the project to configure and start it.</source>
+        <translation type="unfinished">Stellen Sie das Projekt bereit, um ihn zu konfigurieren und zu starten.</translation>
+    </message>
+    <message>
+        <source>cannot compare the queries yet: less than a minute has passed since that time</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Wait, or choose an earlier time.</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -18123,6 +18231,54 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <source>primary_start_timeout and failsafe_mode become unmanaged, so the cluster keeps their values.</source>
         <translation>primary_start_timeout und failsafe_mode werden nicht mehr verwaltet, daher behält der Cluster ihre Werte.</translation>
     </message>
+    <message>
+        <source>none</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Host %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Database %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>User %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Slot %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Tablespace %1</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>not set</source>
+        <translation type="unfinished">nicht gesetzt</translation>
+    </message>
+    <message>
+        <source>listed</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>no recorded deployment of cluster %1 has changed %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Name the setting by its key, such as postgres.parameters.work_mem or postgres.users[bi].</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Revert to revision %1</source>
+        <translation type="unfinished">Auf Revision %1 zurücksetzen</translation>
+    </message>
+    <message>
+        <source>Revert one setting to revision %1</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>howdah::Recovery</name>
@@ -19450,6 +19606,10 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     <message>
         <source>record the current step in the lock</source>
         <translation>den aktuellen Schritt in der Sperre vermerken</translation>
+    </message>
+    <message>
+        <source>its last poll has not returned</source>
+        <translation type="unfinished">seine letzte Abfrage ist nicht zurückgekehrt</translation>
     </message>
 </context>
 <context>
@@ -25055,6 +25215,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>The backup host no longer serves them. To restore one, use the recovery kit or its runbook.</source>
         <translation>Der Backup-Host liefert sie nicht mehr aus. Verwenden Sie zur Wiederherstellung das Wiederherstellungspaket oder sein Runbook.</translation>
     </message>
+    <message>
+        <source>In database %1, every role that can connect can read %2, because PUBLIC can.</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>howdah::rules::Text</name>
@@ -27400,6 +27564,34 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>%1 of %L2 queries since pg_stat_statements was last reset; routine checks are hidden</source>
         <translation>%1 von %L2 Abfragen seit dem letzten Zurücksetzen von pg_stat_statements; Routineprüfungen sind ausgeblendet</translation>
     </message>
+    <message>
+        <source>Period</source>
+        <translation type="unfinished">Zeitraum</translation>
+    </message>
+    <message>
+        <source>reading…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Since the last reset</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last hour, and the one before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>The last day, and the one before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Around %1: %2</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Two periods of %1; the query whose time has grown most is first</source>
+        <translation type="unfinished"></translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::AddSiteDialog</name>
@@ -27886,10 +28078,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>PostgreSQL on every member that requires it, one at a time</source>
         <translation>PostgreSQL auf jedem Mitglied, das es erfordert, nacheinander</translation>
-    </message>
-    <message>
-        <source>Revert to revision %1</source>
-        <translation>Auf Revision %1 zurücksetzen</translation>
     </message>
     <message>
         <source>Also deployed</source>
@@ -28738,10 +28926,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Anzuzeigende Mitglieder</translation>
     </message>
     <message>
-        <source>One point per %1 · shaded: no data · ▾ new leader</source>
-        <translation>Ein Punkt pro %1 · schattiert: keine Daten · ▾ neuer Leader</translation>
-    </message>
-    <message>
         <source>Transactions/s</source>
         <translation>Transaktionen/s</translation>
     </message>
@@ -28764,6 +28948,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>time that the busiest disk was working</source>
         <translation>Zeit, in der der am stärksten belastete Datenträger arbeitete</translation>
+    </message>
+    <message>
+        <source>Record while Howdah is closed…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>One point per %1 · shaded: no data · ▾ operation or incident</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -28910,13 +29102,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Change the isolation of the clone</source>
         <translation>Isolation des Klons ändern</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::ClusterMonitor</name>
-    <message>
-        <source>its last poll has not returned</source>
-        <translation>seine letzte Abfrage ist nicht zurückgekehrt</translation>
     </message>
 </context>
 <context>
@@ -31296,10 +31481,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Bereitstellungsdatensatz wird gelesen…</translation>
     </message>
     <message>
-        <source>Select the revision to return to. You see a preview before anything changes.</source>
-        <translation>Wählen Sie die Revision, zu der Sie zurückkehren möchten. Vor jeder Änderung sehen Sie eine Vorschau.</translation>
-    </message>
-    <message>
         <source>Could not read the record on %1.</source>
         <translation>Der Datensatz auf %1 konnte nicht gelesen werden.</translation>
     </message>
@@ -31324,12 +31505,20 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Der schreibgeschützte Modus ist aktiv</translation>
     </message>
     <message>
-        <source>Select an earlier revision</source>
-        <translation>Wählen Sie eine frühere Revision</translation>
-    </message>
-    <message>
         <source>The last deployment already has the settings of revision %1.</source>
         <translation>Die letzte Bereitstellung hat bereits die Einstellungen von Revision %1.</translation>
+    </message>
+    <message>
+        <source>Select a change to undo, or the revision to return to. You see a preview before anything changes.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>&amp;Revert this setting…</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Select a change or an earlier revision</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -31579,10 +31768,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Downtime</source>
         <translation>Ausfallzeit</translation>
-    </message>
-    <message>
-        <source>None</source>
-        <translation>Keine</translation>
     </message>
     <message>
         <source>Data loss</source>
@@ -36232,6 +36417,22 @@ Nicht enthalten: %3.</translation>
         <source>&amp;Save</source>
         <translation>&amp;Speichern</translation>
     </message>
+    <message>
+        <source>Interrupted on cluster %1: %2. Open the cluster; Monitor shows what is left to do.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Howdah did not exit normally the last time.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>No operation was running.</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Dismiss</source>
+        <translation type="unfinished">Ausblenden</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ProjectModel</name>
@@ -36621,6 +36822,14 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Queries, sorted by total time</source>
         <translation>Anfragen, nach Gesamtzeit sortiert</translation>
+    </message>
+    <message>
+        <source>Calls before</source>
+        <translation type="unfinished"></translation>
+    </message>
+    <message>
+        <source>Mean before</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>
@@ -38054,6 +38263,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>All steps succeeded, but %1 is not healthy</source>
         <translation>Alle Schritte waren erfolgreich, aber %1 ist gestört</translation>
+    </message>
+    <message>
+        <source>Revert…</source>
+        <translation type="unfinished"></translation>
     </message>
 </context>
 <context>

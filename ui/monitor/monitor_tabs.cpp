@@ -110,7 +110,7 @@ MonitorTab *MonitorTabs::pageOf(Tab tab)
                 [this](const QDateTime &from, const QDateTime &until) { showLogs({}, until, from); });
         page = events;
     } else if (tab == Charts) {
-        page = new ChartsTab(workspace_.monitor, *history_, this);
+        page = new ChartsTab(workspace_, *history_, this);
     } else if (tab == Activity) {
         auto *activity = new ActivityTab(workspace_, selected_, readOnly_, this);
         connect(activity, &ActivityTab::memberChosen, this, &MonitorTabs::memberChosen);

@@ -111,7 +111,7 @@ void ApplyDialog::propose(const Revert &revert)
 {
     ProjectDocument &document = workspace().document;
     const int undoIndex = document.undoStack()->index();
-    const QString title = tr("Revert to revision %1").arg(revert.revision);
+    const QString title = revert.title();
     revert_ = revert;
     document.edit(title, {}, [&](Project &project) { project = revert.project; });
     undoOnCancel(undoIndex);

@@ -5,6 +5,7 @@
 #include "ui/document/questions/question_stack.h"
 #include "ui/document/sentence.h"
 #include "ui/monitor/close_behind.h"
+#include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/inline_question.h"
 #include "ui/widgets/screen_room.h"
 #include "ui/widgets/text.h"
@@ -15,6 +16,16 @@
 #include <QVBoxLayout>
 
 namespace howdah::ui {
+
+namespace {
+
+QString subjectText(const QString &subject)
+{
+    return subject.startsWith(u"postgres.parameters.") ? subject.section(u'.', 2)
+                                                       : fieldLabels().value(subject, {subject, {}}).label;
+}
+
+} // namespace
 
 HistoryDialog::HistoryDialog(Workspace &workspace, QWidget *parent)
     : QDialog(parent),
@@ -95,7 +106,8 @@ void HistoryDialog::setHistory(const Result<DeploymentHistory> &history)
             table_->topLevelItem(preferred == revisions.rend() ? 1 : static_cast<int>(preferred - revisions.rbegin())));
         status_->setText(
             history->failures.isEmpty()
-                ? tr("Select the revision to return to. You see a preview before anything changes.")
+                ? tr(
+                    "Select a change to undo, or the revision to return to. You see a preview before anything changes.")
                 : tr("Could not read the record on %1.").arg(history->failures.keys().join(QStringLiteral(", "))));
     }
     showSelected();
@@ -119,10 +131,12 @@ void HistoryDialog::addRevision(const Revision &revision)
     table_->insertTopLevelItem(0, heading);
     heading->setFirstColumnSpanned(true);
     for (const RecordedChange &change : revision.settings) {
-        auto *row = new QTreeWidgetItem(heading, {shortLine(change.key), settingValueText(change.key, change.before),
-                                                  settingValueText(change.key, change.after)});
-        for (int column = 0; column < row->columnCount(); ++column)
-            row->setToolTip(column, row->text(column).toHtmlEscaped().prepend(QStringLiteral("<p>")));
+        for (const ChangeRow &one : changeRows(change)) {
+            auto *row = new QTreeWidgetItem(heading, {subjectText(one.subject), one.before, one.after});
+            row->setData(0, Qt::UserRole, change.key);
+            for (int column = 0; column < row->columnCount(); ++column)
+                row->setToolTip(column, row->text(column).toHtmlEscaped().prepend(QStringLiteral("<p>")));
+        }
     }
     if (const QString remark = revisionRemark(revision); !remark.isEmpty())
         (new QTreeWidgetItem(heading, {remark}))->setFirstColumnSpanned(true);
@@ -133,18 +147,27 @@ int HistoryDialog::selectedRevision() const
     const QTreeWidgetItem *item = table_->currentItem();
     if (item == nullptr)
         return 0;
-    return (item->parent() != nullptr ? item->parent() : item)->data(0, Qt::UserRole).toInt();
+    const int revision = (item->parent() != nullptr ? item->parent() : item)->data(0, Qt::UserRole).toInt();
+    return selectedSetting().isEmpty() ? revision : revision - 1;
+}
+
+QString HistoryDialog::selectedSetting() const
+{
+    const QTreeWidgetItem *item = table_->currentItem();
+    return item != nullptr && item->parent() != nullptr ? item->data(0, Qt::UserRole).toString() : QString();
 }
 
 void HistoryDialog::showSelected()
 {
     const int revision = selectedRevision();
     const bool isEarlier = history_ && revision > 0 && revision < history_->record.latest().number;
-    revert_->setText(isEarlier ? tr("&Revert to revision %1…").arg(revision) : tr("&Revert…"));
+    revert_->setText(!selectedSetting().isEmpty() ? tr("&Revert this setting…")
+                     : isEarlier                  ? tr("&Revert to revision %1…").arg(revision)
+                                                  : tr("&Revert…"));
     revert_->setEnabled(isEarlier && !reading_.isRunning() && !workspace_.isReadOnly());
     revert_->setToolTip(workspace_.isReadOnly() ? tr("Read-only mode is on")
                         : isEarlier             ? QString()
-                                                : tr("Select an earlier revision"));
+                                                : tr("Select a change or an earlier revision"));
     reload_->setEnabled(!reading_.isRunning());
 }
 
@@ -158,7 +181,8 @@ void HistoryDialog::revert()
 {
     if (!history_)
         return;
-    const Result<Revert> planned = history_->revertTo(selectedRevision(), workspace_.document.project());
+    const Result<Revert> planned =
+        history_->revertTo(selectedRevision(), workspace_.document.project(), selectedSetting());
     if (!planned) {
         showProblem(planned.error());
     } else if (planned->changes.empty()) {

@@ -33,7 +33,8 @@ Q_SIGNALS:
 
 private:
     void addRevision(const Revision &revision);
-    [[nodiscard]] int selectedRevision() const; ///< 0 = none
+    [[nodiscard]] int selectedRevision() const;    ///< to return to; 0 = none
+    [[nodiscard]] QString selectedSetting() const; ///< "" = a whole revision
     void showSelected();
     void showProblem(const Error &error);
     void revert();

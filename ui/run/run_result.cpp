@@ -168,8 +168,11 @@ void RunResult::showVerified(const Run &run, const RunEnd &end)
     for (const Task &task : tasksIn(joinAdvice({end.nextStep, detailAdvice(end)})))
         offerTask(*result_->addButton(task.title() + u'…'), task);
     result_->show();
-    if (!offersMonitor_)
+    if (!offersMonitor_) {
+        if (&run == &workspace_.deployment && !end.isFromLog)
+            offerTask(*result_->addButton(tr("Revert…")), {TaskId::Revert});
         return;
+    }
     QPushButton *monitor = result_->addButton(tr("&Open Monitor"));
     offerTask(*monitor, {TaskId::Status});
     monitor->setDefault(true);

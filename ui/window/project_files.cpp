@@ -4,6 +4,7 @@
 #include "ui/document/files/file_cards.h"
 #include "ui/widgets/confirmation.h"
 #include "ui/widgets/forms/open_editor.h"
+#include "ui/widgets/inline_question.h"
 #include "ui/window/notice_area.h"
 
 #include <QAbstractButton>
@@ -54,8 +55,12 @@ ProjectFiles::ProjectFiles(Workspace &workspace, RecentProjects &recent, NoticeA
       notices_(notices),
       window_(window),
       watch_(workspace.document),
-      recovery_(std::make_unique<RecoveryCopy>(workspace.document, recoveryFolder()))
+      recovery_(std::make_unique<RecoveryCopy>(workspace.document, recoveryFolder())),
+      exit_(recoveryFolder())
 {
+    connect(&workspace.operations, &Operations::changed, this, &ProjectFiles::noteRuns);
+    connect(&workspace.deployment, &Run::started, this, &ProjectFiles::noteRuns);
+    connect(&workspace.deployment, &Run::finished, this, &ProjectFiles::noteRuns, Qt::QueuedConnection);
     connect(&watch_, &FileWatch::changedOnDisk, this, &ProjectFiles::askAboutChange);
     connect(&watch_, &FileWatch::removedFromDisk, this, [this](const QString &path) {
         notices_.showError(Error{ErrorKind::Io,
@@ -209,8 +214,38 @@ void ProjectFiles::leave(const std::function<void()> &then)
     question->open();
 }
 
+void ProjectFiles::noteRuns()
+{
+    QStringList runs = workspace_.operations.titles();
+    if (workspace_.deployment.isRunning())
+        runs << workspace_.deployment.title();
+    runs.removeDuplicates();
+    exit_.note(workspace_.document.project().cluster, runs);
+}
+
+void ProjectFiles::reportAbnormalExits()
+{
+    const std::vector<AbnormalExit> exits = ExitMark::takeLeft(recoveryFolder());
+    if (exits.empty())
+        return;
+    QStringList lines;
+    for (const AbnormalExit &exit : exits) {
+        if (!exit.runs.isEmpty())
+            lines << tr("Interrupted on cluster %1: %2. Open the cluster; Monitor shows what is left to do.")
+                         .arg(exit.cluster, exit.runs.join(QStringLiteral("; ")));
+    }
+    auto *card = new InlineQuestion(lines.isEmpty() ? Tone::Neutral : Tone::Warn);
+    card->setObjectName(QStringLiteral("abnormalExit"));
+    card->setButtonsInRow();
+    card->setHeadline(tr("Howdah did not exit normally the last time."));
+    card->setDetail(lines.isEmpty() ? tr("No operation was running.") : lines.join(u'\n'));
+    connect(card->addButton(tr("Dismiss")), &QPushButton::clicked, card, &QObject::deleteLater);
+    notices_.addCard(card);
+}
+
 void ProjectFiles::offerRecovery()
 {
+    reportAbnormalExits();
     for (const RecoveredProject &recovered : RecoveryCopy::left(recoveryFolder())) {
         auto *card = new RecoveryCard(recovered);
         notices_.addPassing(card);

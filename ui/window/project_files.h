@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/project/file/project_reading.h"
+#include "ui/document/files/exit_mark.h"
 #include "ui/document/files/file_watch.h"
 #include "ui/document/files/project_lock.h"
 #include "ui/document/files/recent_projects.h"
@@ -50,6 +51,8 @@ Q_SIGNALS:
     void saved();
 
 private:
+    void noteRuns();
+    void reportAbnormalExits();
     /// Nothing after an error, which is shown.
     [[nodiscard]] std::optional<ProjectReading> read(const QString &path);
     /// Says which lines of the file were passed over.
@@ -68,6 +71,7 @@ private:
     ProjectLock lock_;
     FileWatch watch_;
     std::unique_ptr<RecoveryCopy> recovery_;
+    ExitMark exit_;
     QPointer<QWidget> changed_;       ///< the card that says so
     QPointer<QWidget> notUnderstood_; ///< likewise
     bool readOnly_ = false;

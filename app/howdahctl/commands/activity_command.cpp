@@ -4,7 +4,9 @@
 #include "app/howdahctl/terminal/agreement.h"
 #include "app/howdahctl/terminal/console.h"
 
+#include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
+#include "core/history/query_comparison.h"
 
 #include <QJsonDocument>
 
@@ -25,10 +27,23 @@ Result<Activity> look(const Asked &asked, Transport &transport, const QString &m
     return output ? parseActivity(*output) : Result<Activity>(fail(output.error()));
 }
 
-int showQueries(const Asked &asked, Transport &transport, const QString &member)
+int showQueries(const Asked &asked, Transport &transport, const QString &member, const QString &around)
 {
-    const Result<QByteArray> output = ask(asked, transport, member, topQueriesCommand(asked.session.project()));
-    const Result<TopQueries> top = output ? parseTopQueries(*output) : Result<TopQueries>(fail(output.error()));
+    const Session &session = asked.session;
+    const std::optional<QDateTime> moment = readMoment(around, QDateTime::currentDateTime());
+    if (!around.isEmpty() && !moment)
+        return report({ErrorKind::Usage,
+                       QStringLiteral("--around: \"%1\" is not a time").arg(around),
+                       QStringLiteral("write it like 2030-05-01T09:00:00+02:00, or 09:00"),
+                       {}});
+    const Result<QByteArray> output =
+        ask(asked, transport, member,
+            moment ? topQueriesCommand(session.project(), comparedQueries) : topQueriesCommand(session.project()));
+    Result<TopQueries> top = output ? parseTopQueries(*output) : Result<TopQueries>(fail(output.error()));
+    if (top && moment) {
+        PrometheusClient prometheus(session.project(), session.connect(), session.common().knownHostsFile);
+        top = compareQueries(prometheus, session.project(), member, *top, *moment, session.stop());
+    }
     if (!top)
         return report(top.error());
     print(asked.session.common().json
@@ -96,7 +111,7 @@ int runActivity(const CommonOptions &common, const ActivityOptions &options)
     if (!transport)
         return report({ErrorKind::Connect, QStringLiteral("%1 is unreachable").arg(member), {}, {}});
     if (options.queries)
-        return showQueries(*asked, *transport, member);
+        return showQueries(*asked, *transport, member, options.around);
     const Result<Activity> activity = look(*asked, *transport, member, options.idle);
     if (!activity)
         return report(activity.error());

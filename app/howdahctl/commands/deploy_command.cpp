@@ -147,7 +147,8 @@ int runDeploy(const CommonOptions &common, const DeployOptions &options)
         return report(afterRotation.error());
     std::function<Result<>()> saveRevert;
     if (const std::optional<int> code =
-            options.revertTo ? prepareRevert(*session, *options.revertTo, saveRevert) : std::nullopt)
+            options.revertTo ? prepareRevert(*session, *options.revertTo, options.revertedSetting, saveRevert)
+                             : std::nullopt)
         return *code;
     auto workflow = std::make_unique<DeployWorkflow>(session->secrets(), changes);
     const auto conclude = [&](const Prepared &prepared, const Outcome &outcome) {

@@ -5,13 +5,10 @@
 #include "app/howdahctl/output/json_result.h"
 #include "app/howdahctl/terminal/console.h"
 
-#include "core/cluster/journal/host_history.h"
 #include "core/workflow/losses/acknowledge_workflow.h"
 #include "core/workflow/runner.h"
 
 #include <QJsonDocument>
-
-#include <future>
 
 namespace howdah::ctl {
 
@@ -19,36 +16,14 @@ namespace {
 
 constexpr int incidentDays = 30;
 
-JournalMarks readMarks(const Survey &found, const Command &command, const std::stop_token &stop)
-{
-    std::vector<std::pair<QString, std::future<Result<CommandOutput>>>> reads;
-    for (const QString &host : found.facts.keys()) {
-        const std::shared_ptr<Transport> transport = found.transports.value(host);
-        reads.emplace_back(host,
-                           std::async(std::launch::async, [&, transport] { return transport->run(command, stop); }));
-    }
-    JournalMarks marks;
-    for (auto &[host, read] : reads) {
-        if (const Result<CommandOutput> output = read.get())
-            marks.merge(parseJournalMarks(host, output->out));
-        else
-            tell(QStringLiteral("howdahctl: could not read the systemd journal on %1: %2")
-                     .arg(host, output.error().what));
-    }
-    return marks;
-}
-
 std::vector<Incident> readIncidents(const Asked &asked)
 {
     const Project &project = asked.session.project();
     const QDateTime since = QDateTime::currentDateTimeUtc().addDays(-incidentDays);
     const IncidentEvidence evidence = readIncidentEvidence(asked.session, asked.found, std::chrono::seconds(20));
-    std::vector<Incident> incidents = incidentsOf(
-        {project.cluster, asked.found.facts, patroniHistoryOf(asked.found.facts), evidence.marks, evidence.operations});
-    std::erase_if(incidents, [&](const Incident &incident) { return std::max(incident.from, incident.to) < since; });
     if (std::ranges::none_of(asked.found.facts, [](const HostFacts &host) { return host.patroniHistory.has_value(); }))
         tell(QStringLiteral("howdahctl: could not read Patroni's history, so changes of the leader may be missing"));
-    return incidents;
+    return incidentsSince(project, asked.found.facts, evidence, since);
 }
 
 void printIncidentsJson(const std::vector<Incident> &incidents)
@@ -76,12 +51,11 @@ Result<> acknowledgeInCluster(const Asked &asked)
 
 IncidentEvidence readIncidentEvidence(const Session &session, const Survey &found, std::chrono::seconds limit)
 {
-    const Project &project = session.project();
-    const QDateTime now = QDateTime::currentDateTimeUtc();
-    const Command marks =
-        journalMarksCommand(project, patroniHistoryOf(found.facts), now.addDays(-incidentDays), now, limit);
-    return {readMarks(found, marks, session.stop()),
-            readHostHistory(project, found.transports, session.stop()).entries};
+    IncidentEvidence evidence = howdah::readIncidentEvidence(
+        session.project(), found, QDateTime::currentDateTimeUtc().addDays(-incidentDays), limit, session.stop());
+    for (const QString &line : std::as_const(evidence.unread))
+        tell(QStringLiteral("howdahctl: ") + line);
+    return evidence;
 }
 
 void printIncidents(const Asked &asked)

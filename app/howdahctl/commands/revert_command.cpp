@@ -20,7 +20,7 @@ Result<DeploymentHistory> deploymentHistoryOf(const Session &session, const Tran
 }
 
 /// Unlike the session, it fails on lines that are not understood, which saving would lose.
-Result<Revert> revertOfFile(const Session &session, int revision)
+Result<Revert> revertOfFile(const Session &session, int revision, const QString &setting)
 {
     const CommonOptions &common = session.common();
     if (const Result<Project> whole = loadProject(common.projectFile); !whole)
@@ -28,14 +28,15 @@ Result<Revert> revertOfFile(const Session &session, int revision)
     if (const Result<> writable = common.dryRun ? Result<>() : requireWritableProject(common.projectFile); !writable)
         return fail(writable.error());
     const Result<DeploymentHistory> history = deploymentHistoryOf(session);
-    return history ? history->revertTo(revision, session.project()) : fail(history.error());
+    return history ? history->revertTo(revision, session.project(), setting) : fail(history.error());
 }
 
 } // namespace
 
-std::optional<int> prepareRevert(Session &session, int revision, std::function<Result<>()> &save)
+std::optional<int> prepareRevert(Session &session, int revision, const QString &setting,
+                                 std::function<Result<>()> &save)
 {
-    const Result<Revert> revert = revertOfFile(session, revision);
+    const Result<Revert> revert = revertOfFile(session, revision, setting);
     if (!revert)
         return report(revert.error());
     addJsonField(QStringLiteral("revert"), revertJson(*revert));

@@ -6,7 +6,8 @@ namespace howdah::ctl {
 
 /// Reverts the session's project, and lists what that does. `save` then writes the project file. Returns an exit code if
 /// there is nothing to deploy.
-[[nodiscard]] std::optional<int> prepareRevert(Session &session, int revision, std::function<Result<>()> &save);
+[[nodiscard]] std::optional<int> prepareRevert(Session &session, int revision, const QString &setting,
+                                               std::function<Result<>()> &save);
 
 /// `history --revisions`.
 int showRevisions(const CommonOptions &common);

@@ -9,16 +9,12 @@
 #include "app/howdahctl/terminal/console.h"
 
 #include "core/base/pause.h"
-#include "core/cluster/alerts/alert_causes.h"
-#include "core/cluster/alerts/alert_groups.h"
-#include "core/cluster/status/cluster_operation.h"
-#include "core/cluster/status/next_backup.h"
-#include "core/cluster/status/restorable.h"
-#include "core/cluster/status/restore_points.h"
-#include "core/remote/polling.h"
+#include "core/cluster/status/status_json.h"
+#include "core/run/survey/cluster_view.h"
 
 #include <QDeadlineTimer>
-#include <QJsonDocument>
+
+#include <mutex>
 
 namespace howdah::ctl {
 
@@ -32,16 +28,9 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
     const Protection protection =
         protectionOf({project, localEvidence(project), QDateTime::currentDateTimeUtc(), &status, alerts});
     if (common.json) {
-        QJsonObject all = toJson(status);
-        all.insert(QStringLiteral("alerts"), toJson(alerts));
-        all.insert(QStringLiteral("alert_groups"), toJson(groupsOf(alerts, status), alerts));
+        QJsonObject all = statusJson(project, status, alerts, facts);
         all.insert(QStringLiteral("unacknowledged_losses"), incidentsJson(losses));
-        all.insert(QStringLiteral("operation"), operationJson(operationOf(project, facts)));
-        all.insert(QStringLiteral("recoverable"), recoverableJson(status, facts));
-        all.insert(QStringLiteral("restore_points"), restorePointsJson(status));
-        all.insert(QStringLiteral("next_backup"), nextBackupJson(project, facts.value(status.leader)));
         all.insert(QStringLiteral("protection"), toJson(protection));
-        all.insert(QStringLiteral("healthy"), isHealthy(status, alerts));
         setJsonResult(all);
     } else {
         print((statusText(project, status, isHealthy(status, alerts), facts) + protectionText(protection)
@@ -50,34 +39,15 @@ void show(const CommonOptions &common, const Project &project, const ClusterStat
     }
 }
 
-bool mayBeNetwork(const Alert &alert)
+/// Only JSON shows the causes of losses, so only then are the hosts' journals read.
+bool needsEvidence(const Session &session, const ClusterFacts &facts)
 {
-    return layerOf(alert) != Layer::None;
+    return session.common().json && !lossesToAcknowledge(session.project(), facts).empty();
 }
 
-/// The connections that are good for another question.
-Transports answering(const Survey &found)
-{
-    Transports good;
-    for (auto it = found.transports.begin(); it != found.transports.end(); ++it) {
-        if (!found.failures.contains(it.key()))
-            good.insert(it.key(), it.value());
-    }
-    return good;
-}
-
-/// Only JSON shows the causes, so only then are the hosts' journals read, unless `evidence` has them already.
-std::vector<Incident> lossesToShow(const Session &session, const Survey &found,
-                                   std::optional<IncidentEvidence> &evidence)
-{
-    if (!evidence && session.common().json && !lossesToAcknowledge(session.project(), found.facts).empty())
-        evidence = readIncidentEvidence(session, found, shortJournalRead);
-    return lossesToAcknowledge(session.project(), found.facts, evidence.value_or(IncidentEvidence()));
-}
-
-/// What was found, to people or to a script. Returns the exit code that it stands for.
-int tellFound(const Session &session, const Survey &found, const std::vector<Incident> &losses,
-              std::optional<std::vector<Alert>> &alerts)
+/// Returns the exit code that the status stands for.
+int tellFound(const Session &session, const Survey &found, const ClusterStatus &status,
+              const std::vector<Alert> &alerts, const IncidentEvidence &evidence)
 {
     const CommonOptions &common = session.common();
     for (const Error &error : found.failures)
@@ -87,57 +57,67 @@ int tellFound(const Session &session, const Survey &found, const std::vector<Inc
         return report(answered.error());
     if (!answered)
         setJsonError(answered.error());
-    const ClusterStatus status = clusterStatus(session.project(), found.facts);
-    alerts = alertsOf({session.project(), status, found.facts, found.failures, QDateTime::currentDateTimeUtc()},
-                      alerts ? &*alerts : nullptr);
-    show(common, session.project(), status, *alerts, found.facts, losses);
-    return !answered ? ConnectError : isHealthy(status, *alerts) ? Success : Failed;
+    show(common, session.project(), status, alerts, found.facts,
+         lossesToAcknowledge(session.project(), found.facts, evidence));
+    return !answered ? ConnectError : isHealthy(status, alerts) ? Success : Failed;
 }
 
-bool suspectsNetwork(const std::optional<std::vector<Alert>> &alerts)
+int watchStatus(const Session &session)
 {
-    return alerts && std::ranges::any_of(*alerts, mayBeNetwork);
+    const CommonOptions &common = session.common();
+    ClusterView view(session.project());
+    std::mutex mutex;
+    std::vector<HostSample> samples;
+    ClusterWatch watch(session.project(), session.connect(), {.knownHostsFile = common.knownHostsFile},
+                       [&](const HostSample &sample) {
+                           const std::scoped_lock lock(mutex);
+                           samples.push_back(sample);
+                       });
+    const auto takeSamples = [&] {
+        const std::scoped_lock lock(mutex);
+        for (const HostSample &sample : std::exchange(samples, {}))
+            view.take(sample);
+    };
+    IncidentEvidence evidence;
+    QDeadlineTimer evidenceExpires;
+    while (pauseFor(view.hasHeardAll() ? 2000ms : 50ms, session.stop())) {
+        takeSamples();
+        if (!view.hasHeardAll())
+            continue;
+        view.conclude();
+        view.pace(watch, false);
+        if (evidenceExpires.hasExpired() && needsEvidence(session, view.facts())) {
+            evidence = readIncidentEvidence(session, session.look().value_or(Survey()), shortJournalRead);
+            evidenceExpires.setRemainingTime(5min);
+        }
+        if (stdoutIsTerminal() && !common.json)
+            clearScreen();
+        const int code =
+            tellFound(session, {view.facts(), {}, view.failures()}, view.status(), view.alerts(), evidence);
+        if (common.json)
+            printJsonResult(code);
+    }
+    return Success;
 }
 
 } // namespace
 
 int runStatus(const CommonOptions &common, const StatusOptions &options)
 {
-    Result<Session> session = Session::open(common, Purpose::Tend);
+    const Result<Session> session = Session::open(common, Purpose::Tend);
     if (!session)
         return report(session.error());
     if (options.watch)
-        session->compressConnections();
-    Transports known;
-    std::optional<std::vector<Alert>> alerts;
-    ClusterFacts checked; // --watch repeats the health checks once a minute
-    QDeadlineTimer nextCheck;
-    std::optional<IncidentEvidence> evidence;
-    while (true) {
-        const bool checks = nextCheck.hasExpired();
-        Result<Survey> found = checks ? session->checkHealth(known) : session->look(known, suspectsNetwork(alerts));
-        if (!found)
-            return options.watch ? Success : report(found.error());
-        if (checks) {
-            checked = found->facts;
-            evidence.reset();
-            nextCheck.setRemainingTime(1min);
-        }
-        for (HostFacts &facts : found->facts)
-            facts.health = checked.value(facts.host).health;
-        if (options.watch && stdoutIsTerminal() && !common.json)
-            clearScreen();
-        const int code = tellFound(*session, *found, lossesToShow(*session, *found, evidence), alerts);
-        if (!options.watch)
-            return code;
-        if (common.json)
-            printJsonResult(code);
-        known = answering(*found);
-        for (const std::shared_ptr<Transport> &transport : std::as_const(known))
-            useForPolling(*transport);
-        if (!pauseFor(2s, session->stop()))
-            return Success;
-    }
+        return watchStatus(*session);
+    const Result<Survey> found = session->checkHealth({});
+    if (!found)
+        return report(found.error());
+    const Project &project = session->project();
+    const ClusterStatus status = clusterStatus(project, found->facts);
+    return tellFound(*session, *found, status,
+                     alertsOf({project, status, found->facts, found->failures, QDateTime::currentDateTimeUtc()}),
+                     needsEvidence(*session, found->facts) ? readIncidentEvidence(*session, *found, shortJournalRead)
+                                                           : IncidentEvidence());
 }
 
 } // namespace howdah::ctl

@@ -1,5 +1,7 @@
 #include "app/howdahctl/output/activity_text.h"
 
+#include "core/base/amount.h"
+
 #include <QJsonArray>
 
 #include <algorithm>
@@ -90,6 +92,20 @@ QString activityText(const QString &member, const Activity &activity)
 
 QString queriesText(const QString &member, const TopQueries &top)
 {
+    if (top.comparedSeconds > 0) {
+        QStringList lines{QStringLiteral("%1: top %2 of %3 queries by the growth of their time; each period lasts %4")
+                              .arg(member, QString::number(top.queries.size()), QString::number(top.known),
+                                   spanText(top.comparedSeconds)),
+                          QStringLiteral("calls before       after  mean ms before       after  query")};
+        for (const KnownQuery &query : top.queries)
+            lines << QStringLiteral("%1 %2 %3 %4  %5@%6: %7")
+                         .arg(query.callsBefore, 12)
+                         .arg(query.calls, 11)
+                         .arg(query.meanBefore(), 15, 'f', 2)
+                         .arg(query.meanMilliseconds(), 11, 'f', 2)
+                         .arg(query.user, query.database, shortened(query.query));
+        return lines.join(QLatin1Char('\n'));
+    }
     QStringList lines{
         QStringLiteral("%1: top %2 of %3 queries by total time").arg(member).arg(top.queries.size()).arg(top.known),
         QStringLiteral("  share       calls     mean ms  query")};

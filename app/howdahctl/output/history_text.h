@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/cluster/incident/incidents.h"
+#include "core/history/incident_evidence.h"
 
 #include <QJsonArray>
 
@@ -11,12 +12,6 @@ namespace howdah::ctl {
                                        bool listsLosses);
 /// An object for each timeline that a promotion has ended.
 [[nodiscard]] QJsonArray lossesJson(const QJsonArray &history, const QString &cluster, const ClusterFacts &facts);
-
-/// What the hosts have logged. Without it, an incident has no cause.
-struct IncidentEvidence {
-    JournalMarks marks;
-    std::vector<JournalEntry> operations;
-};
 
 [[nodiscard]] std::vector<Incident> lossesToAcknowledge(const Project &project, const ClusterFacts &facts,
                                                         const IncidentEvidence &evidence = {});

@@ -56,7 +56,7 @@ QString revertText(const Revert &revert)
     if (revert.changes.empty())
         return QStringLiteral("The last deployment has the settings of revision %1. Nothing was changed.")
             .arg(revert.revision);
-    return (headedLines(QStringLiteral("Revert to revision %1").arg(revert.revision), changeLines(revert.changes))
+    return (headedLines(revert.title(), changeLines(revert.changes))
             + headedLines(
                 QStringLiteral("Your undeployed edits that are replaced (the previous file is kept as a copy)"),
                 changeLines(revert.replacedEdits))

@@ -21,7 +21,7 @@ SELECT count(*) > 0 AS found, min(extnamespace::regnamespace::text) AS home,
 FROM pg_extension WHERE extname = 'pg_stat_statements' \gset
 \if :found
 WITH known AS MATERIALIZED (
-    SELECT userid, dbid, calls, rows, :spent AS milliseconds, left(query, 1000) AS query FROM :home.pg_stat_statements
+    SELECT concat_ws('.', dbid, userid, queryid) AS id, userid, dbid, calls, rows, :spent AS milliseconds, left(query, 1000) AS query FROM :home.pg_stat_statements
     WHERE CASE WHEN dbid <> (SELECT oid FROM pg_database WHERE datname = 'postgres') THEN true
         WHEN pg_get_userbyid(userid) IN ('howdah_pooler', 'rewinder') OR NOT EXISTS (SELECT FROM pg_roles WHERE oid = userid) THEN false
         ELSE left(coalesce(query, ''), 300) !~ ('^(' || array_to_string(ARRAY[
@@ -40,17 +40,18 @@ WITH known AS MATERIALIZED (
             '(WITH i AS [(])?INSERT INTO howdah_drill[.]'], '|') || ')') END
 )
 SELECT json_build_object('known', count(*), 'milliseconds', sum(milliseconds), 'queries', (SELECT json_agg(one) FROM (
-    SELECT pg_get_userbyid(userid) AS "user", datname, calls, rows, milliseconds, query
-    FROM known LEFT JOIN pg_database ON oid = dbid ORDER BY milliseconds DESC LIMIT 50) AS one))
+    SELECT id, pg_get_userbyid(userid) AS "user", datname, calls, rows, milliseconds, query
+    FROM known LEFT JOIN pg_database ON oid = dbid ORDER BY milliseconds DESC LIMIT :most) AS one))
 FROM known;
 \endif
 )sql";
 
 } // namespace
 
-Command topQueriesCommand(const Project &project)
+Command topQueriesCommand(const Project &project, int limit)
 {
-    return serverScript(project, "top_queries.sh", QLatin1String(topQueriesSql))
+    return serverScript(project, "top_queries.sh",
+                        QStringLiteral("\\set most %1").arg(limit) + QLatin1String(topQueriesSql))
         .shownAs(ClusterText::tr("read pg_stat_statements"));
 }
 
@@ -79,7 +80,7 @@ Result<TopQueries> parseTopQueries(const QByteArray &output)
         top.queries.push_back({row[QLatin1String("user")].toString(), row[QLatin1String("datname")].toString(),
                                Redactor().redact(row[QLatin1String("query")].toString()).simplified(),
                                row[QLatin1String("calls")].toInteger(), row[QLatin1String("rows")].toInteger(), spent,
-                               all > 0 ? spent / all : 0});
+                               all > 0 ? spent / all : 0, row[QLatin1String("id")].toString()});
     }
     return top;
 }
@@ -87,14 +88,18 @@ Result<TopQueries> parseTopQueries(const QByteArray &output)
 QJsonObject toJson(const QString &member, const TopQueries &top)
 {
     QJsonArray queries;
-    for (const KnownQuery &query : top.queries)
-        queries.append(QJsonObject{{QStringLiteral("user"), query.user},
-                                   {QStringLiteral("database"), query.database},
-                                   {QStringLiteral("query"), query.query},
-                                   {QStringLiteral("calls"), query.calls},
-                                   {QStringLiteral("rows"), query.rows},
-                                   {QStringLiteral("milliseconds"), query.milliseconds},
-                                   {QStringLiteral("share"), query.share}});
+    for (const KnownQuery &query : top.queries) {
+        QJsonObject one{{QStringLiteral("user"), query.user},   {QStringLiteral("database"), query.database},
+                        {QStringLiteral("query"), query.query}, {QStringLiteral("calls"), query.calls},
+                        {QStringLiteral("rows"), query.rows},   {QStringLiteral("milliseconds"), query.milliseconds},
+                        {QStringLiteral("share"), query.share}};
+        if (top.comparedSeconds > 0) {
+            one.remove(u"rows");
+            one.insert(u"calls_before", query.callsBefore);
+            one.insert(u"milliseconds_before", query.millisecondsBefore);
+        }
+        queries.append(one);
+    }
     return {
         {QStringLiteral("member"), member}, {QStringLiteral("known"), top.known}, {QStringLiteral("queries"), queries}};
 }

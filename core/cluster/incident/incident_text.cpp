@@ -70,8 +70,7 @@ QString outcomeSentence(const Incident &incident)
         return isPromotion ? IncidentWords::tr("%1 became the leader; the duration is unknown.").arg(incident.newLeader)
                : incident.kind == Incident::Kind::Outage ? IncidentWords::tr("The duration is unknown.")
                                                          : QString();
-    const QString span = spanText(std::max<qint64>(1, (incident.from.msecsTo(incident.to) + 500) / 1000));
-    const QString duration = incident.isEstimate ? IncidentWords::tr("about %1").arg(span) : span;
+    const QString duration = incidentDuration(incident);
     if (isPromotion)
         return IncidentWords::tr("%1 became the leader after an outage of %2.").arg(incident.newLeader, duration);
     return (incident.kind == Incident::Kind::Outage ? IncidentWords::tr("Writes resumed after %1.")
@@ -80,6 +79,14 @@ QString outcomeSentence(const Incident &incident)
 }
 
 } // namespace
+
+QString incidentDuration(const Incident &incident)
+{
+    if (!incident.isMeasured)
+        return {};
+    const QString span = spanText(std::max<qint64>(1, (incident.from.msecsTo(incident.to) + 500) / 1000));
+    return incident.isEstimate ? IncidentWords::tr("about %1").arg(span) : span;
+}
 
 QString lossSentence(const Incident &incident)
 {

@@ -6,6 +6,8 @@ namespace howdah {
 
 /// "pg3 lost power or crashed. pg2 became the leader after an outage of about 32 s. Nothing was lost."
 [[nodiscard]] QString incidentText(const Incident &incident);
+/// "about 32 s"; "" = unknown.
+[[nodiscard]] QString incidentDuration(const Incident &incident);
 /// Its last sentence; "" = the incident cannot have lost anything.
 [[nodiscard]] QString lossSentence(const Incident &incident);
 /// incidentText() after its time, which is marked if it is an estimate.

@@ -53,6 +53,15 @@ void addBackups(const EventSources &sources, std::vector<ClusterEvent> &events)
                           QStringLiteral("%1, %2").arg(backup.type, bytesText(backup.repositorySize)), backup.label,
                           false});
     }
+    for (const RestorePoint &point : sources.restorePoints)
+        events.push_back({EventLane::Backups,
+                          point.time,
+                          {},
+                          Words::tr("restore point “%1”").arg(point.name),
+                          {},
+                          false,
+                          false,
+                          true});
 }
 
 void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
@@ -67,6 +76,7 @@ void addJournal(const EventSources &sources, std::vector<ClusterEvent> &events)
             watched ? EventLane::Watched : EventLane::Members, entry.from, entry.to, entry.what, entry.outcome,
             entry.kind == JournalEntry::Kind::Raised};
         event.isObserved = entry.kind == JournalEntry::Kind::Seen || entry.kind == JournalEntry::Kind::Raised;
+        event.isLandmark = entry.kind == JournalEntry::Kind::Asked;
         if (watched)
             event.text = Words::tr("monitored");
         if (!entry.who.isEmpty())

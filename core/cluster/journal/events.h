@@ -16,6 +16,7 @@ struct ClusterEvent {
     QString detail; ///< why, how it ended, from where this is known
     bool bad = false;
     bool isObserved = false; ///< a change of state or a problem that Monitor has seen
+    bool isLandmark = false; ///< an operation, a deployment or a restore point
     bool operator==(const ClusterEvent &) const = default;
 };
 
@@ -41,6 +42,7 @@ struct EventSources {
     QString leader; ///< who leads now; "" = nobody
     int timeline = 0;
     QDateTime now; ///< UTC
+    std::vector<RestorePoint> restorePoints{};
 };
 
 /// Everything since then, by time. Pure.

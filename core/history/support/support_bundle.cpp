@@ -4,6 +4,7 @@
 #include "core/cluster/journal/cluster_journal.h"
 #include "core/cluster/journal/journal_line.h"
 #include "core/cluster/status/cluster_status.h"
+#include "core/cluster/status/status_json.h"
 #include "core/history/history_text.h"
 #include "core/history/support/support_masks.h"
 #include "core/plan/planner.h"
@@ -44,9 +45,7 @@ void addStatus(SupportBundle &bundle, const Project &project, const Survey &foun
     const ClusterStatus status = clusterStatus(project, found.facts);
     const std::vector<Alert> alerts =
         alertsOf({project, status, found.facts, found.failures, QDateTime::currentDateTimeUtc()});
-    QJsonObject json = toJson(status);
-    json.insert(QStringLiteral("alerts"), toJson(alerts));
-    bundle.files.insert(QStringLiteral("status.json"), jsonFileText(json));
+    bundle.files.insert(QStringLiteral("status.json"), jsonFileText(statusJson(project, status, alerts, found.facts)));
     for (const HostFacts &facts : found.facts) {
         if (facts.patroniConfig)
             bundle.files.insert(QStringLiteral("dynamic-configuration.json"), jsonFileText(*facts.patroniConfig));

@@ -52,6 +52,7 @@ sql_part() {
 $(as_postgres timeout -k 1 5 sh -c "$(cat core/facts/live/query_blocker.sh)" ask "$psql" "$socket_directory" "$port" "$blocker_metric_sql" "$patience")"
         ;;
     esac
+    query_server "$statement_metrics_sql"
     failed_statements "$cluster" | awk '{ print "howdah_postgres_failed_percent", int(100 * $1 / $2) }'
     # A database name can be in any encoding, and node_exporter rejects a file that is not UTF-8.
     printf '%s\n' "$facts" | iconv -c -f UTF-8 -t UTF-8 || true

@@ -45,6 +45,7 @@ fact (metric, label, text, value) AS (
     UNION ALL SELECT 'multixact_age', 'database', datname::text, mxid_age(datminmxid) FROM pg_database
     UNION ALL SELECT 'checksum_failures', '', '', sum(checksum_failures) FROM pg_stat_database
     UNION ALL SELECT 'transactions_total', '', '', sum(xact_commit + xact_rollback) FROM pg_stat_database
+    UNION ALL SELECT 'checkpoint_timestamp_seconds', '', '', extract(epoch FROM checkpoint_time)::bigint FROM pg_control_checkpoint(), server WHERE NOT standby
     UNION ALL SELECT 'connections', '', '', ($sessions_sql)
     UNION ALL SELECT 'connection_limit', '', '', current_setting('max_connections')::int - ($reserved_connections_sql)
     UNION ALL SELECT 'idle_transaction_seconds', '', '', (risk #>> '{idle,seconds}')::bigint FROM risks
@@ -54,6 +55,18 @@ fact (metric, label, text, value) AS (
     UNION ALL SELECT 'prepared_transaction_seconds', '', '', (risk #>> '{prepared,seconds}')::bigint FROM risks
     UNION ALL SELECT 'xmin_horizon_age', '', '', (risk #>> '{horizon,age}')::bigint FROM risks)
 $metric_lines_sql"
+
+# The texts stay in PostgreSQL. The label is that of KnownQuery::id.
+statement_metrics_sql="
+SELECT count(*) > 0 AS found, min(extnamespace::regnamespace::text) AS home FROM pg_extension
+WHERE extname = 'pg_stat_statements' AND extversion !~ '^1[.][0-7]\$' AND current_setting('shared_preload_libraries') LIKE '%pg_stat_statements%' \\gset
+\\if :found
+WITH known AS (SELECT concat_ws('.', dbid, userid, queryid) AS id, sum(calls) AS calls, sum(total_exec_time)::numeric / 1000 AS seconds
+    FROM :home.pg_stat_statements(false) GROUP BY 1 ORDER BY 3 DESC LIMIT 200),
+fact (metric, label, text, value) AS (SELECT 'statement_calls_total', 'statement', id, calls FROM known
+    UNION ALL SELECT 'statement_seconds_total', 'statement', id, round(seconds, 4) FROM known)
+$metric_lines_sql
+\\endif"
 
 # For query_blocker.sh.
 blocker_metric_sql="

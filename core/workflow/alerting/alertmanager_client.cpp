@@ -17,7 +17,7 @@ Result<QByteArray> AlertmanagerClient::call(const char *method, const QString &p
     const QByteArray request = line.toUtf8() + " HTTP/1.0\r\nContent-Type: application/json\r\nContent-Length: "
                                + QByteArray::number(content.size()) + "\r\n\r\n" + content;
     const Result<CommandOutput> output =
-        transport_.run(Command::script(hostScript("call_alertmanager.sh"), {QString::number(port_)})
+        transport_.run(Command::script(hostScript("call_local_port.sh"), {QString::number(port_)})
                            .as(QString())
                            .withInput(request)
                            .within(std::chrono::seconds(10))

@@ -7,9 +7,9 @@
 
 namespace howdah {
 
-Result<Revert> DeploymentHistory::revertTo(int revision, const Project &project) const
+Result<Revert> DeploymentHistory::revertTo(int revision, const Project &project, const QString &setting) const
 {
-    return problem ? fail(*problem) : planRevert(record, revision, project, origin, contents);
+    return problem ? fail(*problem) : planRevert(record, revision, project, origin, contents, setting);
 }
 
 Result<DeploymentHistory> readDeploymentHistory(const Project &project, const QString &file,

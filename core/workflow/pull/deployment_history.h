@@ -14,7 +14,7 @@ struct DeploymentHistory {
     FileContents contents{};
 
     /// planRevert(), unless the records have a problem.
-    [[nodiscard]] Result<Revert> revertTo(int revision, const Project &project) const;
+    [[nodiscard]] Result<Revert> revertTo(int revision, const Project &project, const QString &setting = {}) const;
 };
 
 /// Reads the newest record among the members. It needs only SSH. `file` is where the project is saved; "" = nowhere.

@@ -119,7 +119,7 @@ Result<> addMemberAnswer(AccessReport &report, const QString &host, const QByteA
     for (auto it = logins.begin(); it != logins.end(); ++it) {
         const QJsonValue row = *it;
         report.logins->insert(it.key(), {row[u"login"].toBool(), row[u"pooled"].toBool(), printableList(row[u"groups"]),
-                                         printableList(row[u"databases"])});
+                                         printableList(row[u"databases"]), printableList(row[u"attributes"])});
     }
     return {};
 }
@@ -192,6 +192,8 @@ QString findingText(const AccessFinding &finding)
          WorkflowText::tr("Users of database %1 lack privileges on %2. Deployments leave it so.")},
         {QStringLiteral("other-owner"), WorkflowText::tr("Database %1 has tables of %2. Users get no access to new "
                                                          "tables of roles other than the database's owner.")},
+        {QStringLiteral("public-read"),
+         WorkflowText::tr("In database %1, every role that can connect can read %2, because PUBLIC can.")},
         {QStringLiteral("public-write"),
          WorkflowText::tr("In database %1, read-only users can write to %2, because PUBLIC can.")},
         {QStringLiteral("security-definer"),

@@ -27,7 +27,8 @@ struct LoginState {
     bool canLogIn = false;
     bool canBePooled = false; ///< the pooler rejects superusers and replication roles
     QStringList groups;
-    QStringList databases; ///< of those that were asked for, the ones that it may connect to
+    QStringList databases;    ///< of those that were asked for, the ones that it may connect to
+    QStringList attributes{}; ///< such as SUPERUSER
 };
 
 /// What a running cluster enforces, and who uses it.

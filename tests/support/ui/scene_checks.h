@@ -60,6 +60,21 @@ enum class Around { Menus, MenusAndFooter };
     return found;
 }
 
+/// Paints each of Howdah's widgets as a layout without room would size it. A fault aborts, through the library's assertions.
+inline void paintSqueezed(QWidget &scene)
+{
+    for (QWidget *part : scene.findChildren<QWidget *>()) {
+        if (!QLatin1String(part->metaObject()->className()).startsWith(u"howdah") || part->layout() != nullptr
+            || !part->children().isEmpty())
+            continue;
+        part->setMinimumSize(0, 0);
+        for (const QSize size : {QSize(1, 1), QSize(300, 12), QSize(12, 300)}) {
+            part->resize(size);
+            static_cast<void>(part->grab());
+        }
+    }
+}
+
 /// Renders every scene light in English and dark in German, in the sizes, of which the smallest stands last and is what each page begins with.
 /// Returns what is cut, wants more room, shares its key or lacks help, with the scene's name. With HOWDAH_SCENES_DIR set, the pictures are saved there;
 /// HOWDAH_SCENES_IN_ONE_THEME leaves the dark ones out.
@@ -95,6 +110,8 @@ enum class Around { Menus, MenusAndFooter };
                 if (!folder.isEmpty())
                     static_cast<void>(widget->grab().save(QStringLiteral("%1/%2.png").arg(folder, name)));
             }
+            if (!dark)
+                paintSqueezed(*widget);
         }
     }
     ui::applyTheme(ui::ThemeChoice::Light);

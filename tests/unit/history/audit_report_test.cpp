@@ -45,6 +45,28 @@ TEST_F(Audit, TellsWhatTheHostsHaveAndWhichOneDiffers)
     EXPECT_THAT(rows("Backups"), HasSubstr("2026-11-22 02:00:00|20261122-020000F|full"));
 }
 
+TEST_F(Audit, SaysWhoCanReadWhat)
+{
+    ASSERT_TRUE(addMemberAnswer(evidence_.access, "pg1", R"({"findings": [
+        {"kind": "public-read", "subject": "shop", "count": 1, "examples": ["public.cards"]}],
+        "logins": {"ops": {"login": true, "attributes": ["SUPERUSER"], "groups": ["ops", "staff"], "databases": ["shop"]}}})"));
+    evidence_.access.rules = {"hostssl all all 10.0.0.0/8 ldap ldapbindpasswd=hunter2"};
+    EXPECT_EQ(rows("Roles"), "ops|yes|SUPERUSER|staff|shop|\n");
+    EXPECT_THAT(rows("Privileges that differ from the project"), HasSubstr("public.cards"));
+    EXPECT_THAT(rows("Access rules"), HasSubstr("10.0.0.0/8"));
+    EXPECT_THAT(html(), Not(HasSubstr("hunter2")));
+}
+
+TEST_F(Audit, ListsTheIncidentsOfItsPeriod)
+{
+    const auto promotion = [&](int timeline, int daysAgo, const char *leader) {
+        return QJsonArray{timeline, 1000 * timeline, "no recovery target specified",
+                          cluster_.now.addDays(-daysAgo).toString(Qt::ISODate), leader};
+    };
+    evidence_.facts["pg1"].patroniHistory = QJsonArray{promotion(1, 100, "pg2"), promotion(2, 1, "pg1")};
+    EXPECT_THAT(rows("Incidents and changes of the leader"), testing::MatchesRegex("2026-11-21 [^\n]*pg1[^\n]*\n"));
+}
+
 TEST_F(Audit, ExpectsCompanyCertificatesOnlyIfTheProjectUsesThem)
 {
     const QString path = tlsCertificateFile(evidence_.project.cluster, companyServerService);

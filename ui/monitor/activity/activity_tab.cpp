@@ -1,8 +1,10 @@
 #include "ui/monitor/activity/activity_tab.h"
 
+#include "core/base/amount.h"
 #include "core/base/moment.h"
 #include "core/cluster/ask_server.h"
 #include "core/cluster/journal/host_history.h"
+#include "core/history/query_comparison.h"
 #include "core/remote/polling.h"
 #include "core/run/survey/survey.h"
 #include "ui/document/tasks.h"
@@ -30,8 +32,10 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
       workspace_(workspace),
       project_(workspace.monitor.project()),
       readOnly_(readOnly),
+      prometheus_(project_, workspace.access().connect, workspace.access().knownHostsFile),
       member_(new QComboBox),
       switch_(new ViewSwitch),
+      period_(new QComboBox),
       counts_(textLabel()),
       status_(mutedLabel()),
       trouble_(new TroubleLine),
@@ -55,10 +59,14 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     switch_->addView(Queries, tr("&Top queries"));
     switch_->setCurrent(Sessions);
     queries_->hide();
+    period_->setAccessibleName(tr("Period"));
+    period_->setMaximumWidth(280);
+    period_->hide();
     auto *head = new QHBoxLayout;
     head->addWidget(memberLabel);
     head->addWidget(member_);
     head->addWidget(switch_);
+    head->addWidget(period_);
     head->addWidget(counts_, 1);
     head->addWidget(status_);
     auto *buttons = new QHBoxLayout;
@@ -84,6 +92,7 @@ ActivityTab::ActivityTab(Workspace &workspace, const QString &member, bool readO
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &ActivityTab::followLeader);
     connect(switch_, &ViewSwitch::chosen, this, &ActivityTab::changeView);
     connect(sessions_, &QTreeWidget::itemSelectionChanged, this, &ActivityTab::updateButtons);
+    connect(period_, &QComboBox::activated, this, &ActivityTab::restart);
     connect(idle_, &QCheckBox::toggled, this, &ActivityTab::restart);
     connect(record_, &QPushButton::clicked, this, [this] {
         workspace_.document.edit(tr("Record statements"), {},
@@ -154,6 +163,7 @@ void ActivityTab::restart()
     queries_->setQueries({});
     for (QLabel *label : {counts_, status_, oldest_})
         label->clear();
+    status_->setText(isActive() ? tr("reading…") : QString());
     trouble_->setText({});
     updateButtons();
     if (isActive())
@@ -186,14 +196,20 @@ void ActivityTab::ask(const QString &host, const Command &command, Parse parse, 
         waiting_.append([this, host, command, parse, read, sink] { ask(host, command, parse, read, sink); });
         return;
     }
-    using Answer = std::invoke_result_t<Parse, QByteArray>;
+    const auto parsed = [parse](const QByteArray &output, const std::stop_token &stop) {
+        if constexpr (std::is_invocable_v<Parse, QByteArray>)
+            return parse(output);
+        else
+            return parse(output, stop);
+    };
+    using Answer = decltype(parsed({}, {}));
     again_.stop();
     work_.start(
-        [this, access = workspace_.access(), host, command, parse, sink](const std::stop_token &stop) -> Answer {
+        [this, access = workspace_.access(), host, command, parsed, sink](const std::stop_token &stop) -> Answer {
             if (const Result<> connected = connectTo(host, access, stop); !connected)
                 return fail(connected.error());
             const Result<QByteArray> output = askServer(*transport_, host, command, stop, sink);
-            return output ? parse(*output) : Answer(fail(output.error()));
+            return output ? parsed(*output, stop) : Answer(fail(output.error()));
         },
         [this, read](const Answer &answer) {
             const bool isLost =
@@ -229,8 +245,39 @@ void ActivityTab::look()
     if (switch_->current() == Sessions)
         ask(member(), activityCommand(project_, idle_->isChecked()), parseActivity,
             shownBy(&ActivityTab::showActivity));
-    else
+    else if (const QDateTime moment = comparedMoment(); !moment.isValid())
         ask(member(), topQueriesCommand(project_), parseTopQueries, shownBy(&ActivityTab::showQueries));
+    else
+        ask(
+            member(), topQueriesCommand(project_, comparedQueries),
+            [this, host = member(), moment](const QByteArray &output, const std::stop_token &stop) {
+                const Result<TopQueries> known = parseTopQueries(output);
+                return known ? compareQueries(prometheus_, project_, host, *known, moment, stop) : known;
+            },
+            shownBy(&ActivityTab::showQueries));
+}
+
+/// An entry's data is a time, or the number of seconds before now.
+QDateTime ActivityTab::comparedMoment() const
+{
+    const QVariant chosen = period_->currentData();
+    return chosen.typeId() == QMetaType::Int ? QDateTime::currentDateTimeUtc().addSecs(-chosen.toInt())
+                                             : chosen.toDateTime();
+}
+
+void ActivityTab::listPeriods()
+{
+    constexpr std::size_t listed = 10;
+    period_->clear();
+    period_->addItem(tr("Since the last reset"));
+    period_->addItem(tr("The last hour, and the one before"), 3600);
+    period_->addItem(tr("The last day, and the one before"), 86'400);
+    const std::vector<JournalEntry> &all = workspace_.monitor.past().operations();
+    for (std::size_t back = 1; back <= std::min(listed, all.size()); ++back) {
+        const JournalEntry &entry = all[all.size() - back];
+        period_->addItem(tr("Around %1: %2").arg(clockText(entry.from, QDateTime::currentDateTime()), entry.what),
+                         std::max(entry.from, entry.to));
+    }
 }
 
 void ActivityTab::changeView(int view)
@@ -238,6 +285,8 @@ void ActivityTab::changeView(int view)
     for (QWidget *part : std::initializer_list<QWidget *>{sessions_, idle_, oldest_, outcome_, cancel_, end_})
         part->setVisible(view == Sessions);
     queries_->setVisible(view == Queries);
+    period_->setVisible(view == Queries && project_.monitoring.prometheus);
+    listPeriods();
     restart();
 }
 
@@ -264,7 +313,10 @@ void ActivityTab::showActivity(const Activity &activity)
 
 void ActivityTab::showQueries(const TopQueries &top)
 {
-    queries_->setQueries(top.queries);
+    queries_->setQueries(top.queries, top.comparedSeconds > 0);
+    if (top.comparedSeconds > 0)
+        return showRead(
+            tr("Two periods of %1; the query whose time has grown most is first").arg(spanText(top.comparedSeconds)));
     showRead(tr("%1 of %L2 queries since pg_stat_statements was last reset; routine checks are hidden")
                  .arg(top.queries.size())
                  .arg(top.known));

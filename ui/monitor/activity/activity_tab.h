@@ -2,6 +2,7 @@
 
 #include "core/cluster/activity/activity.h"
 #include "core/cluster/activity/top_queries.h"
+#include "core/history/prometheus_client.h"
 #include "core/remote/transport.h"
 #include "ui/document/background.h"
 #include "ui/document/workspace.h"
@@ -49,6 +50,8 @@ private:
     [[nodiscard]] QString member() const { return shown_; }
     void followLeader();
     void restart();
+    void listPeriods();
+    [[nodiscard]] QDateTime comparedMoment() const; ///< invalid = no comparison
     void changeView(int view);
     void showRead(const QString &counts);
     void updateButtons();
@@ -63,6 +66,7 @@ private:
     Workspace &workspace_;
     const Project project_;
     bool readOnly_;
+    PrometheusClient prometheus_;          ///< used by the worker while it runs
     std::unique_ptr<Transport> transport_; ///< used by the worker while it runs
     QString connectedHost_;                ///< of transport_
     int generation_ = 0;                   ///< answers to the polls of an earlier generation are dropped
@@ -70,6 +74,7 @@ private:
     QString shown_;                        ///< the member whose sessions are polled
     QComboBox *member_;
     ViewSwitch *switch_;
+    QComboBox *period_;
     QLabel *counts_;
     QLabel *status_;
     TroubleLine *trouble_;

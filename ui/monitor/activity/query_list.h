@@ -13,7 +13,7 @@ class QueryList final : public QTreeWidget {
 public:
     explicit QueryList(QWidget *parent = nullptr);
 
-    void setQueries(const std::vector<KnownQuery> &queries);
+    void setQueries(const std::vector<KnownQuery> &queries, bool compares = false);
 };
 
 } // namespace howdah::ui

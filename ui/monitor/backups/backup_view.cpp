@@ -69,7 +69,7 @@ BackupView::BackupView(Workspace &workspace, QWidget *parent)
       head_(new SummaryHead({settings_, restore_, backUp_})),
       tests_(new RestoreTestBar),
       list_(new QWidget),
-      lanes_(new EventLanes({EventLane::Leader, EventLane::Backups, EventLane::Restorable})),
+      lanes_(new EventLanes({EventLane::Leader, EventLane::Members, EventLane::Backups, EventLane::Restorable})),
       model_(new BackupModel(this)),
       table_(new QTableView),
       chosen_(textLabel())
@@ -155,6 +155,9 @@ void BackupView::refresh()
                                  : end;
     const QDateTime begin = std::max(end.addDays(-shownDays), std::min(oldest, end).addSecs(-3600));
     std::vector<ClusterEvent> events = monitor.events(begin, end);
+    std::erase_if(events,
+                  [](const ClusterEvent &event) { return event.isLandmark || event.lane == EventLane::Members; });
+    std::ranges::copy(monitor.landmarks(begin, end), std::back_inserter(events));
     const std::vector<ClusterEvent> stretches =
         restorableStretches(restorable(monitor.status(), monitor.facts()), leftBranchesOf(monitor));
     events.insert(events.end(), stretches.begin(), stretches.end());

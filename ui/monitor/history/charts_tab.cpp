@@ -1,6 +1,8 @@
 #include "ui/monitor/history/charts_tab.h"
 
 #include "core/base/amount.h"
+#include "core/cluster/status/member_detail.h"
+#include "ui/document/tasks.h"
 #include "ui/monitor/history/chart_scale.h"
 #include "ui/monitor/trouble_line.h"
 #include "ui/monitor/view_switch.h"
@@ -11,6 +13,7 @@
 #include <QEvent>
 #include <QGridLayout>
 #include <QListWidget>
+#include <QPushButton>
 #include <QScrollArea>
 
 namespace howdah::ui {
@@ -51,11 +54,12 @@ std::pair<QString, QString> chartWords(Figure figure)
 
 } // namespace
 
-ChartsTab::ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper, QWidget *parent)
+ChartsTab::ChartsTab(const Workspace &workspace, const HistoryKeeper &keeper, QWidget *parent)
     : MonitorTab(parent),
-      monitor_(monitor),
+      monitor_(workspace.monitor),
       keeper_(keeper),
-      project_(monitor.project()),
+      project_(monitor_.project()),
+      prometheus_(project_, workspace.access().connect, workspace.access().knownHostsFile),
       span_(new ViewSwitch),
       note_(mutedLabel()),
       trouble_(new TroubleLine),
@@ -77,6 +81,11 @@ ChartsTab::ChartsTab(const ClusterMonitor &monitor, const HistoryKeeper &keeper,
     auto *head = new QHBoxLayout;
     head->addWidget(span_);
     head->addWidget(note_, 1);
+    if (!project_.monitoring.prometheus && !project_.isForeign()) {
+        auto *record = new QPushButton(tr("Record while Howdah is closed…"));
+        offerTask(*record, {TaskId::ShowSetting, QStringLiteral("monitoring.prometheus")});
+        head->addWidget(record);
+    }
     auto *middle = new QHBoxLayout;
     middle->addWidget(makeCharts(), 1);
     middle->addWidget(members_);
@@ -101,6 +110,7 @@ void ChartsTab::startPolling()
 void ChartsTab::stopPolling()
 {
     again_.stop();
+    fetching_.requestStop();
 }
 
 QWidget *ChartsTab::makeCharts()
@@ -127,17 +137,18 @@ QWidget *ChartsTab::makeCharts()
     return scrolled(content);
 }
 
-ChartsTab::Found ChartsTab::readFiles(const Project &project, const ChartFrame &frame)
+ChartsTab::Found ChartsTab::readFiles(const Project &project, const ChartFrame &frame, const MemberReadings &stored)
 {
     Found found{frame};
     int place = 0;
     for (const Host *host : project.withRole(Role::Postgres)) {
-        if (const auto readings = HistoryFile::of(project.id, host->name).read(frame.from, frame.step)) {
-            for (const Figure figure : allFigures)
-                found.lines[figure].push_back({host->name, place, stretchesOf(*readings, figure, frame.step)});
-        } else {
-            found.trouble = troubleText(readings.error());
-        }
+        const Result<std::vector<Reading>> own = HistoryFile::of(project.id, host->name).read(frame.from, frame.step);
+        if (!own)
+            found.trouble = troubleText(own.error());
+        const std::vector<Reading> readings =
+            combined(stored.value(host->name), own.value_or(std::vector<Reading>()), frame.step);
+        for (const Figure figure : allFigures)
+            found.lines[figure].push_back({host->name, place, stretchesOf(readings, figure, frame.step)});
         ++place;
     }
     return found;
@@ -153,18 +164,45 @@ void ChartsTab::read()
     const int chosen = span_->current();
     const QDateTime now = QDateTime::currentDateTimeUtc();
     const QDateTime since = now.addSecs(-chartSpans[chosen].seconds);
-    ChartFrame frame{since.toSecsSinceEpoch(), now.toSecsSinceEpoch(), chartSpans[chosen].step,
-                     monitor_.events(since, now)};
-    std::erase_if(frame.marks,
-                  [&](const ClusterEvent &event) { return event.lane != EventLane::Leader || event.from < since; });
-    work_.start([project = project_, frame](const std::stop_token &) { return readFiles(project, frame); },
-                [this, chosen](Found found) {
-                    found_ = std::move(found);
-                    if (chosen == span_->current())
-                        showFound();
-                    else
-                        read();
-                });
+    const ChartFrame frame{since.toSecsSinceEpoch(), now.toSecsSinceEpoch(), chartSpans[chosen].step,
+                           monitor_.landmarks(since, now)};
+    fetch(frame);
+    work_.start(
+        [project = project_, frame, stored = stored_ && storedStep_ == frame.step ? *stored_ : MemberReadings()](
+            const std::stop_token &) { return readFiles(project, frame, stored); },
+        [this, chosen, until = storedUntil_](Found found) {
+            found_ = std::move(found);
+            if (chosen == span_->current() && until == storedUntil_)
+                showFound();
+            else
+                read();
+        });
+}
+
+/// In a thread of its own, so that a monitor host that is down does not delay this computer's readings.
+void ChartsTab::fetch(const ChartFrame &frame)
+{
+    const bool isCurrent = stored_ && storedStep_ == frame.step && storedUntil_ / frame.step == frame.to / frame.step;
+    const bool hasJustFailed = !stored_ && storedStep_ == frame.step && frame.to - storedUntil_ < 60;
+    if (!project_.monitoring.prometheus || fetching_.isRunning() || isCurrent || hasJustFailed)
+        return;
+    QStringList mounts;
+    for (const Host *member : project_.withRole(Role::Postgres)) {
+        for (const Mount &mount : dataMounts(project_, monitor_.facts().value(member->name)))
+            mounts << mount.target;
+    }
+    fetching_.start(
+        [this, mounts, frame](const std::stop_token &stop) {
+            return storedReadings(prometheus_, project_, mounts, frame.from, frame.to, frame.step, stop);
+        },
+        [this, frame](Result<MemberReadings> readings) {
+            if (readings || readings.error().kind != ErrorKind::Cancelled) {
+                stored_ = std::move(readings);
+                storedStep_ = frame.step;
+                storedUntil_ = frame.to;
+            }
+            read();
+        });
 }
 
 void ChartsTab::showFound()
@@ -175,8 +213,10 @@ void ChartsTab::showFound()
             lines, [this](const ChartLine &line) { return members_->item(line.place)->checkState() != Qt::Checked; });
         chart->setLines(std::move(lines), found_.frame);
     }
-    note_->setText(tr("One point per %1 · shaded: no data · ▾ new leader").arg(spanText(found_.frame.step)));
-    trouble_->setText(found_.trouble.isEmpty() ? keeper_.trouble() : found_.trouble);
+    note_->setText(tr("One point per %1 · shaded: no data · ▾ operation or incident").arg(spanText(found_.frame.step)));
+    trouble_->setText(!stored_                   ? troubleText(stored_.error())
+                      : found_.trouble.isEmpty() ? keeper_.trouble()
+                                                 : found_.trouble);
 }
 
 void ChartsTab::colorMembers()

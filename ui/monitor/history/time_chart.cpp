@@ -154,10 +154,11 @@ void TimeChart::paintMarks(QPainter &painter, const QRectF &area) const
     const Tokens &tokens = tokensOf(palette());
     for (const ClusterEvent &mark : frame_.marks) {
         const QPointF tip(qRound(xOf(mark.from.toSecsSinceEpoch(), area)) + 0.5, area.top());
-        painter.setPen(QPen(tokens.leader.line, 0, Qt::DashLine));
+        const auto &tone = mark.bad ? tokens.problem : mark.isLandmark ? tokens.accent : tokens.leader;
+        painter.setPen(QPen(tone.line, 0, Qt::DashLine));
         painter.drawLine(tip, QPointF(tip.x(), area.bottom()));
         painter.setPen(Qt::NoPen);
-        painter.setBrush(tokens.leader.text);
+        painter.setBrush(tone.text);
         painter.drawPolygon(QPolygonF({tip, tip + QPointF(-4, -6), tip + QPointF(4, -6)}));
     }
 }

@@ -21,7 +21,7 @@ struct ChartFrame {
     std::vector<ClusterEvent> marks{};
 };
 
-/// One figure over time, a line a member, with a mark at each change of the leader. Where nothing was seen it is shaded: nothing is guessed.
+/// One figure over time, a line a member, with a mark at each operation and incident. Where nothing was seen it is shaded: nothing is guessed.
 class TimeChart final : public QWidget {
     Q_OBJECT
 

@@ -119,7 +119,7 @@ void LagChart::paintEvent(QPaintEvent *)
         bold.setBold(true);
         painter.setFont(bold);
         painter.setPen(tokens.text);
-        const double middle = std::clamp(y(*last.second), 2.0 + small.height() / 2.0, area.bottom());
+        const double middle = std::max(2.0 + small.height() / 2.0, std::min(y(*last.second), area.bottom()));
         painter.drawText(QRectF(area.right() + 6, middle - small.height() / 2.0, legend, small.height()),
                          Qt::AlignLeft | Qt::AlignVCenter, sizeText(*last.second));
     }

@@ -44,14 +44,16 @@ ImpactBox::ImpactBox(QWidget *parent) : QFrame(parent), rows_(new FactGrid)
 
 void ImpactBox::setForecast(const OperationForecast &forecast, const std::vector<FactRow> &more)
 {
-    isRed_ = losesCommits(forecast);
-    // A warning may name a loss that follows later, which this would seem to deny.
-    const QString noLoss = forecast.warnings.isEmpty() ? tr("No committed data is lost") : QString();
-    std::vector<FactRow> rows{{tr("Downtime"), forecast.downtime.isEmpty() ? tr("None") : forecast.downtime},
-                              {tr("Data loss"), isRed_ ? lossesText(forecast, true) : noLoss},
-                              {isRed_ ? tr("Also lost") : tr("Lost"), lossesText(forecast, false)}};
-    if (forecast.downtime.isEmpty() && forecast.peril.losses.empty() && forecast.sideLosses.empty())
-        rows.clear();
+    const bool losesData = losesCommits(forecast);
+    const QString harm = lossesText(forecast, false);
+    isRed_ = losesData || std::ranges::count(forecast.peril.losses, false, &Loss::isFormerDefault) > 0;
+    // Beside another loss or a warning, this would seem to deny it.
+    const bool isOnlyDowntime =
+        !forecast.downtime.isEmpty() && !losesData && harm.isEmpty() && forecast.warnings.isEmpty();
+    std::vector<FactRow> rows{{tr("Data loss"), lossesText(forecast, true)},
+                              {losesData ? tr("Also lost") : tr("Lost"), harm},
+                              {tr("Downtime"), forecast.downtime},
+                              {tr("Data loss"), isOnlyDowntime ? tr("No committed data is lost") : QString()}};
     rows.insert(rows.end(), more.begin(), more.end());
     rows_->setRows(rows);
     update();

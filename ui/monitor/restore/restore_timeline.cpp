@@ -79,7 +79,7 @@ void RestoreTimeline::zoomOut()
 
 void RestoreTimeline::pick(qint64 time)
 {
-    Q_EMIT picked(std::clamp(time, first_, now_));
+    Q_EMIT picked(std::max(first_, std::min(time, now_))); // a host's clock can be ahead
 }
 
 QSize RestoreTimeline::sizeHint() const
@@ -161,6 +161,13 @@ void RestoreTimeline::paintEvent(QPaintEvent *)
         const double radius = backup.type == QLatin1String("full") ? 5 : 3;
         if (backup.stopped >= from_ && backup.stopped <= to_)
             painter.drawEllipse(QPointF(placeOf(backup.stopped), bandTop + bandHeight / 2.0), radius, radius);
+        painter.setBrush(tokens.accent.text);
+        for (const RestorePoint &point : backup.points) {
+            const QPointF at(placeOf(point.time.toSecsSinceEpoch()), bandTop + bandHeight / 2.0);
+            if (point.time.toSecsSinceEpoch() >= from_ && point.time.toSecsSinceEpoch() <= to_)
+                painter.drawPolygon(
+                    QPolygonF({at + QPointF(0, -5), at + QPointF(4, 0), at + QPointF(0, 5), at + QPointF(-4, 0)}));
+        }
     }
     if (target_ < from_ || target_ > to_)
         return;

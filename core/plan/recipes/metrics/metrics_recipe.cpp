@@ -11,6 +11,7 @@
 #include "core/plan/recipes/os/other_updaters.h"
 #include "core/plan/recipes/unread_settings.h"
 #include "core/project/availability/pooler.h"
+#include "core/project/backup_host.h"
 #include "core/project/monitoring/monitoring.h"
 #include "core/project/monitoring/monitoring_names.h"
 #include "core/project/tls_names.h"
@@ -20,7 +21,6 @@
 #include "core/resource/originals.h"
 #include "core/resource/service.h"
 #include "core/tools/host_script.h"
-#include "core/project/backup_host.h"
 
 namespace howdah {
 

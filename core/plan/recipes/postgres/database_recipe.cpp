@@ -238,12 +238,17 @@ void refuseOwnerChanges(const Project &project, const PostgresFacts &server, Pla
     }
 }
 
-QString creationText(const QString &database, const QStringList &extensions)
+/// Names only what the server lacks.
+QString creationText(const HostFacts &facts, const QString &database, QStringList extensions)
 {
+    const PostgresFacts *server = facts.postgres.found();
+    const DatabaseFact *found = server == nullptr ? nullptr : databaseNamed(*server, database);
+    if (const QStringList *installed = found == nullptr ? nullptr : found->extensions.found())
+        extensions.removeIf([&](const QString &extension) { return installed->contains(extension); });
     if (extensions.isEmpty())
         return PlanText::tr("Create database %1").arg(database);
-    return (database == u"postgres" ? PlanText::tr("Create %2 in database %1")
-                                    : PlanText::tr("Create database %1 with %2"))
+    return (found != nullptr || database == u"postgres" ? PlanText::tr("Create %2 in database %1")
+                                                        : PlanText::tr("Create database %1 with %2"))
         .arg(database, extensions.join(QStringLiteral(", ")));
 }
 
@@ -290,7 +295,7 @@ void planDatabasesOn(const PlanContext &context, const Host &host, PlanBuilder &
             commands.push_back(ask(unlessFollowing ? postgres : database.name,
                                    [&](const Command &psql) { return psql.withInput(sql.toUtf8()); }));
         }
-        step.add(Act{creationText(database.name, extensions),
+        step.add(Act{creationText(facts, database.name, extensions),
                      [name = database.name, extensions](const HostFacts &found) {
                          return !lacksDatabaseOrExtension(found, name, extensions);
                      },

@@ -26,6 +26,8 @@ SESSIONS_SQL = """SELECT coalesce(jsonb_agg(one), '[]') FROM (SELECT usename AS 
 
 LOGINS_SQL = """SELECT jsonb_object_agg(rolname, jsonb_build_object('login', rolcanlogin AND coalesce(rolvaliduntil > now(), true) AND rolconnlimit <> 0,
     'pooled', NOT rolsuper AND NOT rolreplication,
+    'attributes', array(SELECT name FROM (VALUES ('SUPERUSER', rolsuper), ('CREATEROLE', rolcreaterole), ('CREATEDB', rolcreatedb),
+        ('REPLICATION', rolreplication), ('BYPASSRLS', rolbypassrls)) AS attribute (name, is_set) WHERE is_set),
     'groups', (WITH RECURSIVE above AS (SELECT role.oid AS id UNION SELECT roleid FROM pg_auth_members JOIN above ON member = id)
         SELECT jsonb_agg(pg_get_userbyid(id)) FROM above),
     'databases', (SELECT coalesce(jsonb_agg(datname), '[]') FROM pg_database WHERE datallowconn AND %s::jsonb ? datname AND has_database_privilege(role.oid, oid, 'CONNECT'))))
@@ -52,10 +54,15 @@ def database_findings(socket: str, catalog: Catalog, name: str, items: Items) ->
     found = finding("database-public", name, ["PUBLIC"] if "private" in items and catalog.databases[name]["public"] else [])
     used = {key for entry in catalog.record["roles"].values() for key in entry["items"]}
     levels = [level for level in LEVELS if level in items and "member:" + items["group:" + level] in used and items["group:" + level] in catalog.roles]
-    if not levels:
-        return found
+    queries = {"public-read": "SELECT name FROM objects WHERE CASE kind WHEN 'TABLE' THEN has_any_column_privilege('public', oid, 'SELECT') END"}
+    queries.update(level_queries(items, levels) if levels else {})
+    answer = query_json(socket, LIMITS + OBJECTS_SQL + "SELECT jsonb_build_object(%s)" % ", ".join("'%s', array(%s)" % pair for pair in queries.items()), name)
+    return found + [one for kind in queries for one in finding(kind, name, sorted(answer[kind]))]
+
+
+def level_queries(items: Items, levels: List[str]) -> Dict[str, str]:
     group, owner = items["group:" + levels[0]], items[levels[0]]
-    queries = {
+    return {
         "missing-privileges": "SELECT name FROM objects WHERE " + " OR ".join(lacks_privilege_sql(level, items["group:" + level]) for level in levels),
         "other-owner": "SELECT DISTINCT pg_get_userbyid(owner) FROM objects WHERE kind = 'TABLE' AND pg_get_userbyid(owner) <> " + sql_string(owner),
         "public-write": """SELECT name FROM objects WHERE CASE kind WHEN 'SCHEMA' THEN has_schema_privilege('public', oid, 'CREATE')
@@ -63,8 +70,6 @@ def database_findings(socket: str, catalog: Catalog, name: str, items: Items) ->
         "security-definer": """SELECT oid::regprocedure::text FROM pg_proc WHERE prosecdef AND prorettype <> 'trigger'::regtype AND pronamespace IN (SELECT oid FROM schemas)
             AND ('pg_proc'::regclass::oid, oid) NOT IN (SELECT * FROM of_extension) AND has_function_privilege(%s, oid, 'EXECUTE')""" % sql_string(group),
     }
-    answer = query_json(socket, LIMITS + OBJECTS_SQL + "SELECT jsonb_build_object(%s)" % ", ".join("'%s', array(%s)" % pair for pair in queries.items()), name)
-    return found + [one for kind in queries for one in finding(kind, name, sorted(answer[kind]))]
 
 
 def excess_findings(server: Server, catalog: Catalog) -> List[Finding]:

@@ -72,6 +72,15 @@ TEST(PlanSummary, ReportsThatNothingChanges)
     EXPECT_TRUE(summary.disks.empty());
 }
 
+TEST(PlanSummary, CreatesOnlyWhatDoesNotExist)
+{
+    Project project = plainProject();
+    project.postgres.databases = {Database{.name = "shop", .owner = "shop", .extensions = {"citext"}}};
+    Simulation simulation = converged(project);
+    simulation.project.postgres.databases[0].extensions << "pg_trgm";
+    EXPECT_EQ(joined(summaryOf(simulation).changes), "Create pg_trgm in database shop (pg1)");
+}
+
 TEST(PlanSummary, NamesANewReplicaAndOnlyItsDisk)
 {
     Simulation simulation = converged(fullProject());

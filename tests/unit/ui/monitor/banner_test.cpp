@@ -41,7 +41,7 @@ TEST_F(Banner, AFailoverIsTheHeadlineUntilTheOldLeaderIsBack)
     show();
     std::vector<HostSample> samples = failover();
     workspace_->monitor.replay(sample_.project, samples);
-    const ui::LeaderChange change = workspace_->monitor.leaderChange().value_or(ui::LeaderChange());
+    const LeaderChange change = workspace_->monitor.leaderChange().value_or(LeaderChange());
     EXPECT_TRUE(change.isFailure && change.from == "pg1" && change.to == "pg2");
     EXPECT_EQ(change.lastSeen.secsTo(change.firstSeen), 30);
     EXPECT_EQ(picture().headline, picture().news.event);
@@ -74,7 +74,7 @@ TEST_F(Banner, AChangeOfLeaderDuringAnUpdateIsNoFailure)
 {
     sample_.host("pg3").operations.runs = {{sample_.project.cluster, "update", {}, "ada@laptop", {}}};
     workspace_->monitor.replay(sample_.project, failover());
-    EXPECT_FALSE(workspace_->monitor.leaderChange().value_or(ui::LeaderChange{{}, {}, {}, {}, true}).isFailure);
+    EXPECT_FALSE(workspace_->monitor.leaderChange().value_or(LeaderChange{{}, {}, {}, {}, true}).isFailure);
 }
 
 TEST_F(Banner, AnUpgradeOfAColleagueOffersNoRepairAndHidesNoOtherProblem)

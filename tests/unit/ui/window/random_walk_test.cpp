@@ -22,6 +22,7 @@
 #include <QMenu>
 #include <QMenuBar>
 #include <QRandomGenerator>
+#include <QSplitter>
 #include <QTemporaryDir>
 #include <QTest>
 #include <QTimer>
@@ -152,7 +153,9 @@ private:
         }
         case 1:
             note(QStringLiteral("resize"));
-            window.resize(800 + below(1200), 600 + below(600));
+            window.resize(below(2) == 0 ? window.minimumSize() : QSize(800 + below(1200), 600 + below(600)));
+            for (QSplitter *splitter : window.findChildren<QSplitter *>())
+                splitter->setSizes({below(2) * 2000, below(2) * 2000});
             return;
         case 2: changeFile(); return;
         case 3: chooseFromMenu(window); return;

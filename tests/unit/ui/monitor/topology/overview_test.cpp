@@ -110,7 +110,7 @@ TEST_F(Overview, AgesAppearOnlyWhenDataIsStale)
 TEST(Age, OldDiskFiguresAreReportedEvenIfPatroniAnswers)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    ui::MonitoredHost host{HostFacts(), now, now, {}};
+    MonitoredHost host{HostFacts(), now, now, {}};
     EXPECT_EQ(ui::ageOf(host, now.toMSecsSinceEpoch()).warning(), "");
     host.told = now.addSecs(-45);
     EXPECT_TRUE(ui::ageOf(host, now.toMSecsSinceEpoch()).warning().contains("45 s"));

@@ -265,7 +265,7 @@ TEST_F(Picture, WhenNobodyIsReachedItIsThisComputer)
 TEST_F(Picture, AgesTurnAmberAndThenUnknown)
 {
     workspace_->monitor.replay(project_, sample_.samples());
-    const ui::MonitoredHost host = workspace_->monitor.host("pg1");
+    const MonitoredHost host = workspace_->monitor.host("pg1");
     EXPECT_EQ(ageOf(host, sample_.when + 9000).state, State::Ok);
     EXPECT_EQ(ageOf(host, sample_.when + 20'000).state, State::Warning);
     EXPECT_EQ(ageOf(host, sample_.when + 60'000).state, State::Unknown);
