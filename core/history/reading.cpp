@@ -39,17 +39,6 @@ void addLoad(Reading &reading, const HostLoad &before, const HostLoad &now)
                                              percent(busy - before.diskBusyMs.value(device, busy), elapsed));
 }
 
-std::optional<double> fullestDisk(const Project &project, const HostFacts &facts)
-{
-    std::optional<double> most;
-    for (const Mount &mount : dataMounts(project, facts)) {
-        if (mount.size > 0)
-            most = std::max(most.value_or(0),
-                            100 - 100 * static_cast<double>(mount.available) / static_cast<double>(mount.size));
-    }
-    return most;
-}
-
 } // namespace
 
 std::optional<Reading> Meter::read(const Project &project, const MemberStatus &member, const HostFacts &facts,
@@ -61,7 +50,7 @@ std::optional<Reading> Meter::read(const Project &project, const MemberStatus &m
     Reading reading{when, goesOn ? when - when_ : 1};
     reading[Figure::Sessions] = member.sessions;
     reading[Figure::Lag] = member.behind();
-    reading[Figure::Disk] = fullestDisk(project, facts);
+    reading[Figure::Disk] = fullestDataDisk(project, facts);
     const LivePostgres live = facts.live.value_or(LivePostgres());
     if (goesOn && work_ && live.work && live.started == started_)
         addRates(reading, *work_, *live.work);

@@ -749,10 +749,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>PostgreSQL</translation>
     </message>
     <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
         <source>Network</source>
         <translation>Netzwerk</translation>
     </message>
@@ -995,6 +991,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>on %1</source>
         <translation>auf %1</translation>
+    </message>
+    <message>
+        <source>Backup storage</source>
+        <translation>Backup-Speicher</translation>
     </message>
 </context>
 <context>
@@ -7197,7 +7197,7 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>restore point “%1”</source>
-        <translation type="unfinished"></translation>
+        <translation>Wiederherstellungspunkt „%1“</translation>
     </message>
 </context>
 <context>
@@ -8144,123 +8144,123 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     </message>
     <message>
         <source>Could not read the roles on the leader.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Rollen auf dem Leader konnten nicht gelesen werden.</translation>
     </message>
     <message>
         <source>Roles</source>
-        <translation type="unfinished">Rollen</translation>
+        <translation>Rollen</translation>
     </message>
     <message>
         <source>Can log in</source>
-        <translation type="unfinished"></translation>
+        <translation>Kann sich anmelden</translation>
     </message>
     <message>
         <source>Attributes</source>
-        <translation type="unfinished"></translation>
+        <translation>Attribute</translation>
     </message>
     <message>
         <source>Member of</source>
-        <translation type="unfinished"></translation>
+        <translation>Mitglied von</translation>
     </message>
     <message>
         <source>Can connect to</source>
-        <translation type="unfinished"></translation>
+        <translation>Kann sich verbinden mit</translation>
     </message>
     <message>
         <source>Access in the project</source>
-        <translation type="unfinished"></translation>
+        <translation>Zugriff laut Projekt</translation>
     </message>
     <message>
         <source>“Can connect to” covers the databases of the project, and postgres.</source>
-        <translation type="unfinished"></translation>
+        <translation>„Kann sich verbinden mit“ umfasst die Datenbanken des Projekts und postgres.</translation>
     </message>
     <message>
         <source>yes</source>
-        <translation type="unfinished">ja</translation>
+        <translation>ja</translation>
     </message>
     <message>
         <source>no</source>
-        <translation type="unfinished">nein</translation>
+        <translation>nein</translation>
     </message>
     <message>
         <source>Privileges that differ from the project</source>
-        <translation type="unfinished"></translation>
+        <translation>Rechte, die vom Projekt abweichen</translation>
     </message>
     <message>
         <source>Role or database</source>
-        <translation type="unfinished"></translation>
+        <translation>Rolle oder Datenbank</translation>
     </message>
     <message>
         <source>None found for the users and databases of the project.</source>
-        <translation type="unfinished"></translation>
+        <translation>Für die Benutzer und Datenbanken des Projekts wurden keine gefunden.</translation>
     </message>
     <message>
         <source>Access rules</source>
-        <translation type="unfinished">Zugriffsregeln</translation>
+        <translation>Zugriffsregeln</translation>
     </message>
     <message>
         <source>Server</source>
-        <translation type="unfinished"></translation>
+        <translation>Server</translation>
     </message>
     <message>
         <source>Rule</source>
-        <translation type="unfinished"></translation>
+        <translation>Regel</translation>
     </message>
     <message>
         <source>The first rule that matches decides. PostgreSQL’s are those of Patroni’s dynamic configuration.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die erste passende Regel entscheidet. Die von PostgreSQL stammen aus der dynamischen Konfiguration von Patroni.</translation>
     </message>
     <message>
         <source>Could not read PostgreSQL’s rules.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Regeln von PostgreSQL konnten nicht gelesen werden.</translation>
     </message>
     <message>
         <source>Incidents and changes of the leader</source>
-        <translation type="unfinished"></translation>
+        <translation>Vorfälle und Wechsel des Leaders</translation>
     </message>
     <message>
         <source>Start</source>
-        <translation type="unfinished">Start</translation>
+        <translation>Beginn</translation>
     </message>
     <message>
         <source>Duration</source>
-        <translation type="unfinished">Dauer</translation>
+        <translation>Dauer</translation>
     </message>
     <message>
         <source>The hosts have no record of any in this period.</source>
-        <translation type="unfinished"></translation>
+        <translation>Die Hosts haben für diesen Zeitraum keine verzeichnet.</translation>
     </message>
     <message>
         <source>could not read the systemd journal on %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>das systemd-Journal auf %1 konnte nicht gelesen werden: %2</translation>
     </message>
     <message>
         <source>cluster %1 has no Prometheus that keeps its history</source>
-        <translation type="unfinished"></translation>
+        <translation>der Cluster %1 hat keinen Prometheus, der seinen Verlauf speichert</translation>
     </message>
     <message>
         <source>Set monitoring.prometheus to true, and deploy.</source>
-        <translation type="unfinished"></translation>
+        <translation>Setzen Sie monitoring.prometheus auf true, und stellen Sie bereit.</translation>
     </message>
     <message>
         <source>query Prometheus</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus abfragen</translation>
     </message>
     <message>
         <source>Prometheus on %1 did not answer the query</source>
-        <translation type="unfinished"></translation>
+        <translation>Prometheus auf %1 hat die Abfrage nicht beantwortet</translation>
     </message>
     <message>
         <source>Deploy the project to configure and start it.</source>
-        <translation type="unfinished">Stellen Sie das Projekt bereit, um ihn zu konfigurieren und zu starten.</translation>
+        <translation>Stellen Sie das Projekt bereit, um ihn zu konfigurieren und zu starten.</translation>
     </message>
     <message>
         <source>cannot compare the queries yet: less than a minute has passed since that time</source>
-        <translation type="unfinished"></translation>
+        <translation>die Abfragen lassen sich noch nicht vergleichen: Seit diesem Zeitpunkt ist weniger als eine Minute vergangen</translation>
     </message>
     <message>
         <source>Wait, or choose an earlier time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Warten Sie, oder wählen Sie einen früheren Zeitpunkt.</translation>
     </message>
 </context>
 <context>
@@ -18233,51 +18233,51 @@ alten Dienst für den Systemstart deaktivieren</translation>
     </message>
     <message>
         <source>none</source>
-        <translation type="unfinished"></translation>
+        <translation>keine</translation>
     </message>
     <message>
         <source>Host %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Host %1</translation>
     </message>
     <message>
         <source>Database %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Datenbank %1</translation>
     </message>
     <message>
         <source>User %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Benutzer %1</translation>
     </message>
     <message>
         <source>Slot %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Slot %1</translation>
     </message>
     <message>
         <source>Tablespace %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Tablespace %1</translation>
     </message>
     <message>
         <source>not set</source>
-        <translation type="unfinished">nicht gesetzt</translation>
+        <translation>nicht gesetzt</translation>
     </message>
     <message>
         <source>listed</source>
-        <translation type="unfinished"></translation>
+        <translation>aufgeführt</translation>
     </message>
     <message>
         <source>no recorded deployment of cluster %1 has changed %2</source>
-        <translation type="unfinished"></translation>
+        <translation>keine verzeichnete Bereitstellung des Clusters %1 hat %2 geändert</translation>
     </message>
     <message>
         <source>Name the setting by its key, such as postgres.parameters.work_mem or postgres.users[bi].</source>
-        <translation type="unfinished"></translation>
+        <translation>Nennen Sie die Einstellung mit ihrem Schlüssel, etwa postgres.parameters.work_mem oder postgres.users[bi].</translation>
     </message>
     <message>
         <source>Revert to revision %1</source>
-        <translation type="unfinished">Auf Revision %1 zurücksetzen</translation>
+        <translation>Auf Revision %1 zurücksetzen</translation>
     </message>
     <message>
         <source>Revert one setting to revision %1</source>
-        <translation type="unfinished"></translation>
+        <translation>Eine Einstellung auf Revision %1 zurücksetzen</translation>
     </message>
 </context>
 <context>
@@ -19609,7 +19609,31 @@ mkfs.%1 (UUID %2) %3, nach erneuter Prüfung, dass das Gerät nicht verwendet wi
     </message>
     <message>
         <source>its last poll has not returned</source>
-        <translation type="unfinished">seine letzte Abfrage ist nicht zurückgekehrt</translation>
+        <translation>seine letzte Abfrage ist nicht zurückgekehrt</translation>
+    </message>
+    <message>
+        <source>none</source>
+        <translation>keine</translation>
+    </message>
+    <message>
+        <source>Transactions/s</source>
+        <translation>Transaktionen/s</translation>
+    </message>
+    <message>
+        <source>Waiting sessions</source>
+        <translation>Wartende Sitzungen</translation>
+    </message>
+    <message>
+        <source>Largest lag</source>
+        <translation>Größter Rückstand</translation>
+    </message>
+    <message>
+        <source>Fullest data disk</source>
+        <translation>Vollste Festplatte</translation>
+    </message>
+    <message>
+        <source>Since last backup</source>
+        <translation>Seit dem Backup</translation>
     </message>
 </context>
 <context>
@@ -25217,7 +25241,7 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>In database %1, every role that can connect can read %2, because PUBLIC can.</source>
-        <translation type="unfinished"></translation>
+        <translation>In der Datenbank %1 kann jede Rolle, die sich verbinden darf, %2 lesen, weil PUBLIC es darf.</translation>
     </message>
 </context>
 <context>
@@ -27566,31 +27590,31 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Period</source>
-        <translation type="unfinished">Zeitraum</translation>
+        <translation>Zeitraum</translation>
     </message>
     <message>
         <source>reading…</source>
-        <translation type="unfinished"></translation>
+        <translation>wird gelesen…</translation>
     </message>
     <message>
         <source>Since the last reset</source>
-        <translation type="unfinished"></translation>
+        <translation>Seit dem letzten Zurücksetzen</translation>
     </message>
     <message>
         <source>The last hour, and the one before</source>
-        <translation type="unfinished"></translation>
+        <translation>Die letzte Stunde und die davor</translation>
     </message>
     <message>
         <source>The last day, and the one before</source>
-        <translation type="unfinished"></translation>
+        <translation>Der letzte Tag und der davor</translation>
     </message>
     <message>
         <source>Around %1: %2</source>
-        <translation type="unfinished"></translation>
+        <translation>Um %1: %2</translation>
     </message>
     <message>
         <source>Two periods of %1; the query whose time has grown most is first</source>
-        <translation type="unfinished"></translation>
+        <translation>Zwei Zeiträume von je %1; die Abfrage, deren Zeit am meisten gewachsen ist, steht zuerst</translation>
     </message>
 </context>
 <context>
@@ -28858,6 +28882,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <source>Choose the file again in the setting that is still listed as not deployed.</source>
         <translation>Wählen Sie die Datei in der Einstellung erneut aus, die noch als nicht bereitgestellt aufgeführt ist.</translation>
     </message>
+    <message>
+        <source>Update the project…</source>
+        <translation>Projekt aktualisieren…</translation>
+    </message>
+    <message>
+        <source>The project lacks what %1 has deployed: %2</source>
+        <translation>Dem Projekt fehlt, was %1 bereitgestellt hat: %2</translation>
+    </message>
 </context>
 <context>
     <name>howdah::ui::ChartsTab</name>
@@ -28951,11 +28983,11 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Record while Howdah is closed…</source>
-        <translation type="unfinished"></translation>
+        <translation>Immer aufzeichnen…</translation>
     </message>
     <message>
         <source>One point per %1 · shaded: no data · ▾ operation or incident</source>
-        <translation type="unfinished"></translation>
+        <translation>Ein Punkt pro %1 · schattiert: keine Daten · ▾ Vorgang oder Vorfall</translation>
     </message>
 </context>
 <context>
@@ -29534,6 +29566,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1 is unreachable</source>
         <translation>%1 ist nicht erreichbar</translation>
+    </message>
+    <message>
+        <source>routing unknown</source>
+        <translation>Routing unbekannt</translation>
     </message>
 </context>
 <context>
@@ -31300,6 +31336,13 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::FigureRow</name>
+    <message>
+        <source>unknown</source>
+        <translation>unbekannt</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::FileField</name>
     <message>
         <source>Browse…</source>
@@ -31510,15 +31553,15 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     </message>
     <message>
         <source>Select a change to undo, or the revision to return to. You see a preview before anything changes.</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie eine Änderung, die Sie zurücknehmen möchten, oder die Revision, zu der Sie zurückkehren möchten. Sie sehen eine Vorschau, bevor sich etwas ändert.</translation>
     </message>
     <message>
         <source>&amp;Revert this setting…</source>
-        <translation type="unfinished"></translation>
+        <translation>Diese Einstellung &amp;zurücksetzen…</translation>
     </message>
     <message>
         <source>Select a change or an earlier revision</source>
-        <translation type="unfinished"></translation>
+        <translation>Wählen Sie eine Änderung oder eine frühere Revision</translation>
     </message>
 </context>
 <context>
@@ -33213,10 +33256,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
 <context>
     <name>howdah::ui::MainWindow</name>
     <message>
-        <source>Set up</source>
-        <translation>Einrichten</translation>
-    </message>
-    <message>
         <source>Saved %1</source>
         <translation>%1 gespeichert</translation>
     </message>
@@ -33229,14 +33268,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Howdah</translation>
     </message>
     <message>
-        <source>Monitor</source>
-        <translation>Monitor</translation>
-    </message>
-    <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
         <source>project</source>
         <translation>Projekt</translation>
     </message>
@@ -33247,10 +33278,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>All clusters</source>
         <translation>Alle Cluster</translation>
-    </message>
-    <message>
-        <source>Table health</source>
-        <translation>Tabellenzustand</translation>
     </message>
     <message>
         <source>Interrupted: Resume…</source>
@@ -33522,37 +33549,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Rehearses (offline) or starts replicating (online). The source stays in use.</source>
         <translation>Probelauf (offline) oder Start der Replikation (online). Die Quelle bleibt in Betrieb.</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::ModeBar</name>
-    <message>
-        <source>Project</source>
-        <translation>Projekt</translation>
-    </message>
-    <message>
-        <source>Modes</source>
-        <translation>Modi</translation>
-    </message>
-    <message>
-        <source>Read-only mode blocks deployments and all operations that change a host.</source>
-        <translation>Der Nur-Lesen-Modus blockiert Bereitstellungen und alle Vorgänge, die einen Host ändern.</translation>
-    </message>
-    <message>
-        <source>Read-only: on</source>
-        <translation>Nur Lesen: ein</translation>
-    </message>
-    <message>
-        <source>Read-only: off</source>
-        <translation>Nur Lesen: aus</translation>
-    </message>
-    <message>
-        <source>Production</source>
-        <translation>Produktion</translation>
-    </message>
-    <message>
-        <source>Switch to another cluster</source>
-        <translation>Zu einem anderen Cluster wechseln</translation>
     </message>
 </context>
 <context>
@@ -34068,33 +34064,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Alerts</source>
         <translation>Alarme</translation>
-    </message>
-</context>
-<context>
-    <name>howdah::ui::MonitorTabs</name>
-    <message>
-        <source>Monitor tabs</source>
-        <translation>Monitor-Tabs</translation>
-    </message>
-    <message>
-        <source>Overview</source>
-        <translation>Übersicht</translation>
-    </message>
-    <message>
-        <source>Charts</source>
-        <translation>Diagramme</translation>
-    </message>
-    <message>
-        <source>Activity</source>
-        <translation>Aktivität</translation>
-    </message>
-    <message>
-        <source>Logs</source>
-        <translation>Logs</translation>
-    </message>
-    <message>
-        <source>Events</source>
-        <translation>Ereignisse</translation>
     </message>
 </context>
 <context>
@@ -36315,6 +36284,33 @@ Nicht enthalten: %3.</translation>
     </message>
 </context>
 <context>
+    <name>howdah::ui::ProjectBar</name>
+    <message>
+        <source>Project</source>
+        <translation>Projekt</translation>
+    </message>
+    <message>
+        <source>Read-only mode blocks deployments and all operations that change a host.</source>
+        <translation>Der Nur-Lesen-Modus blockiert Bereitstellungen und alle Vorgänge, die einen Host ändern.</translation>
+    </message>
+    <message>
+        <source>Read-only: on</source>
+        <translation>Nur Lesen: ein</translation>
+    </message>
+    <message>
+        <source>Read-only: off</source>
+        <translation>Nur Lesen: aus</translation>
+    </message>
+    <message>
+        <source>Production</source>
+        <translation>Produktion</translation>
+    </message>
+    <message>
+        <source>Switch to another cluster</source>
+        <translation>Zu einem anderen Cluster wechseln</translation>
+    </message>
+</context>
+<context>
     <name>howdah::ui::ProjectChecker</name>
     <message>
         <source>Open the project to log in</source>
@@ -36419,19 +36415,19 @@ Nicht enthalten: %3.</translation>
     </message>
     <message>
         <source>Interrupted on cluster %1: %2. Open the cluster; Monitor shows what is left to do.</source>
-        <translation type="unfinished"></translation>
+        <translation>Auf dem Cluster %1 unterbrochen: %2. Öffnen Sie den Cluster; der Monitor zeigt, was noch zu tun ist.</translation>
     </message>
     <message>
         <source>Howdah did not exit normally the last time.</source>
-        <translation type="unfinished"></translation>
+        <translation>Howdah wurde beim letzten Mal nicht normal beendet.</translation>
     </message>
     <message>
         <source>No operation was running.</source>
-        <translation type="unfinished"></translation>
+        <translation>Es lief kein Vorgang.</translation>
     </message>
     <message>
         <source>Dismiss</source>
-        <translation type="unfinished">Ausblenden</translation>
+        <translation>Ausblenden</translation>
     </message>
 </context>
 <context>
@@ -36825,11 +36821,11 @@ Nicht enthalten: %3.</translation>
     </message>
     <message>
         <source>Calls before</source>
-        <translation type="unfinished"></translation>
+        <translation>Aufrufe vorher</translation>
     </message>
     <message>
         <source>Mean before</source>
-        <translation type="unfinished"></translation>
+        <translation>Mittel vorher</translation>
     </message>
 </context>
 <context>
@@ -37712,12 +37708,12 @@ Nicht enthalten: %3.</translation>
         <translation>Dauer</translation>
     </message>
     <message>
-        <source>%1 on %2 (%3), which has the least to spare: %4 free</source>
-        <translation>%1 auf %2 (%3), wo es am knappsten ist: %4 frei</translation>
-    </message>
-    <message>
         <source>Enter the destination.</source>
         <translation>Geben Sie das Ziel ein.</translation>
+    </message>
+    <message>
+        <source>%1 of the %4 that are free on %2 (%3); no other member is left with less</source>
+        <translation>%1 von %4, die auf %2 (%3) frei sind; keinem anderen Mitglied bleibt weniger</translation>
     </message>
 </context>
 <context>
@@ -38266,7 +38262,7 @@ Nicht enthalten: %3.</translation>
     </message>
     <message>
         <source>Revert…</source>
-        <translation type="unfinished"></translation>
+        <translation>Zurücksetzen…</translation>
     </message>
 </context>
 <context>
@@ -38366,6 +38362,10 @@ Nicht enthalten: %3.</translation>
     <message>
         <source>Applied: %1</source>
         <translation>Angewendet: %1</translation>
+    </message>
+    <message>
+        <source>This step: %p %</source>
+        <translation>Dieser Schritt: %p %</translation>
     </message>
 </context>
 <context>
@@ -38877,6 +38877,53 @@ Nicht enthalten: %2.</translation>
     <message>
         <source>&amp;Next</source>
         <translation>&amp;Weiter</translation>
+    </message>
+</context>
+<context>
+    <name>howdah::ui::Sidebar</name>
+    <message>
+        <source>Pages</source>
+        <translation>Seiten</translation>
+    </message>
+    <message>
+        <source>Monitor</source>
+        <translation>Monitor</translation>
+    </message>
+    <message>
+        <source>Overview</source>
+        <translation>Übersicht</translation>
+    </message>
+    <message>
+        <source>Events</source>
+        <translation>Ereignisse</translation>
+    </message>
+    <message>
+        <source>Charts</source>
+        <translation>Diagramme</translation>
+    </message>
+    <message>
+        <source>Activity</source>
+        <translation>Aktivität</translation>
+    </message>
+    <message>
+        <source>Logs</source>
+        <translation>Logs</translation>
+    </message>
+    <message>
+        <source>Backups</source>
+        <translation>Backups</translation>
+    </message>
+    <message>
+        <source>Table health</source>
+        <translation>Tabellenzustand</translation>
+    </message>
+    <message>
+        <source>Set up</source>
+        <translation>Einrichten</translation>
+    </message>
+    <message>
+        <source>current page</source>
+        <translation>aktuelle Seite</translation>
     </message>
 </context>
 <context>

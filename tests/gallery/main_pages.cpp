@@ -12,9 +12,7 @@
 #include "ui/monitor/monitor_page.h"
 #include "ui/monitor/tables/table_health_view.h"
 #include "ui/window/main_window.h"
-#include "ui/window/mode_bar.h"
 
-#include <QTabWidget>
 #include <QTreeWidget>
 
 namespace howdah::test {
@@ -83,21 +81,21 @@ void visitDailyPages(QSize size, const Visit &visit)
     window.show();
     window.begin(project);
     furnish(window.workspace(), project);
-    const auto show = [&](int mode, const char *name) {
-        window.findChild<ui::ModeBar *>()->setMode(mode);
+    const auto show = [&](ui::Place place, const char *name) {
+        window.showPlace(place);
         cluster.sample.showIn(window.workspace());
         if (auto *access = window.findChild<ui::LiveAccess *>(); waitUntil([&] { return !access->isReading(); }))
             access->setReading(sampleAccess(project));
         visit(window, name);
     };
-    show(1, "monitor");
+    show(ui::Place::Overview, "monitor");
     window.findChild<ui::MonitorPage *>()->showTab(ui::MonitorTabs::Charts);
     visit(window, "charts");
-    show(2, "backups");
-    show(4, "parameters");
-    show(3, "databases");
+    show(ui::Place::Backups, "backups");
+    show(ui::Place::Parameters, "parameters");
+    show(ui::Place::Databases, "databases");
     auto *tables = window.findChild<ui::TableHealthView *>();
-    qobject_cast<QTabWidget *>(tables->parentWidget()->parentWidget())->setCurrentWidget(tables);
+    window.showPlace(ui::Place::Tables);
     if (waitUntil([&] { return tables->findChild<QTreeWidget *>()->topLevelItemCount() > 0; }))
         visit(window, "table-health");
 }

@@ -6,6 +6,7 @@
 #include "ui/monitor/alerts/monitor_banner.h"
 #include "ui/monitor/alerts/news_bar.h"
 #include "ui/monitor/alerts/watch_panel.h"
+#include "ui/monitor/figure_row.h"
 #include "ui/monitor/inspector/inspector.h"
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/topology/etcd_strip.h"
@@ -32,9 +33,9 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int roomForInspector = 1240; ///< narrower pages show it instead of the graph
+constexpr int roomForInspector = 1180; ///< narrower pages show it instead of the graph
 constexpr int roomForAlerts = 700;     ///< lower pages show the alerts instead of the graph
-constexpr int inspectorWidth = 350;
+constexpr int inspectorWidth = 300;
 constexpr int alertsHeight = 170;
 
 } // namespace
@@ -46,6 +47,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       bar_(new QToolBar),
       banner_(new MonitorBanner),
       news_(new NewsBar(workspace.monitor)),
+      figures_(new FigureRow),
       switch_(new ViewSwitch),
       splitter_(new QSplitter(Qt::Horizontal)),
       upright_(new QSplitter(Qt::Vertical)),
@@ -56,7 +58,7 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
       model_(new MembersModel(this)),
       table_(new MembersTable(*model_)),
       inspector_(new Inspector),
-      tabs_(new MonitorTabs(workspace, splitter_, switch_)),
+      tabs_(new MonitorTabs(workspace, splitter_, figures_, switch_)),
       operations_(new OperationsPanel(workspace))
 {
     setAccessibleName(tr("Monitor"));
@@ -91,8 +93,8 @@ MonitorPage::MonitorPage(Workspace &workspace, QWidget *parent)
     splitter_->setChildrenCollapsible(false);
     body()->setSpacing(0);
     body()->addWidget(banner_);
-    body()->addWidget(news_);
     body()->addWidget(tabs_, 1);
+    body()->addWidget(news_); // below, so that it moves no control
     body()->addWidget(operations_);
     splitter_->setSizes({900, inspectorWidth});
     upright_->setSizes({600, alertsHeight});

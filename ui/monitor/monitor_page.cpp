@@ -7,6 +7,7 @@
 #include "ui/monitor/alerts/monitor_findings.h"
 #include "ui/monitor/alerts/news_bar.h"
 #include "ui/monitor/alerts/watch_panel.h"
+#include "ui/monitor/figure_row.h"
 #include "ui/monitor/inspector/files_window.h"
 #include "ui/monitor/inspector/inspector.h"
 #include "ui/monitor/monitor_actions.h"
@@ -78,6 +79,7 @@ void MonitorPage::connectParts()
     connect(actions_, &MonitorActions::filesRequested, this, &MonitorPage::showFiles);
     connect(actions_, &MonitorActions::activityRequested, this, [this] { showTab(MonitorTabs::Activity); });
     connect(actions_, &MonitorActions::chartsRequested, this, [this] { showTab(MonitorTabs::Charts); });
+    connect(tabs_, &MonitorTabs::currentChanged, this, &MonitorPage::tabChanged);
     connect(tabs_, &MonitorTabs::memberChosen, this, &MonitorPage::select);
     connect(actions_, &MonitorActions::copyRequested, this,
             [this] { QApplication::clipboard()->setText(inspector_->asText()); });
@@ -233,6 +235,7 @@ void MonitorPage::refresh()
         doubtDeployment(picture_);
     news_->refresh(!picture_.news.event.isEmpty());
     banner_->setPicture(picture_, actions_->pauseKeeper().resumesAt());
+    figures_->setFigures(keyFigures(monitor, QDateTime::fromMSecsSinceEpoch(now)));
     graph_->setPicture(picture_);
     etcd_->setEtcd(picture_.etcd);
     model_->setPicture(picture_);

@@ -16,6 +16,7 @@ class QToolBar;
 namespace howdah::ui {
 
 class EtcdStrip;
+class FigureRow;
 class Inspector;
 class MembersModel;
 class MembersTable;
@@ -48,6 +49,7 @@ public:
     /// Moves the Operations panel to another page's layout, so that a run appears where it was started. Null takes it back.
     void lendOperations(QBoxLayout *layout);
     void select(const QString &host);
+    [[nodiscard]] MonitorTabs::Tab tab() const { return tabs_->current(); }
     void showTab(MonitorTabs::Tab tab);
     void showLogs(const QString &host);  ///< on the Logs tab; "" = of all hosts
     void showFiles(const QString &host); ///< configuration files, in a separate window
@@ -58,10 +60,11 @@ public:
     void toggleAlerts();
 
 Q_SIGNALS:
-    /// The worst of what is seen, in words, for the window's mode bar.
+    /// The worst of what is seen, in words, for the window's project bar.
     void stateChanged(howdah::ui::State state, const QString &text);
     void alertRaised(const howdah::Alert &alert); ///< a problem that is new
     void successOutdated();                       ///< a problem has begun
+    void tabChanged();
     void tabRequested(); ///< a menu command is about to open a tab, so this page must come to the front
 
 protected:
@@ -92,6 +95,7 @@ private:
     QToolBar *bar_;
     MonitorBanner *banner_;
     NewsBar *news_;
+    FigureRow *figures_;
     ViewSwitch *switch_;
     QSplitter *splitter_;
     QSplitter *upright_;

@@ -8,7 +8,6 @@
 #include "ui/widgets/panes.h"
 
 #include <QShortcut>
-#include <QTabBar>
 #include <QVBoxLayout>
 
 #include <array>
@@ -23,60 +22,49 @@ constexpr std::array tabHelpTopics{"monitor.md", "monitor.md#events", "monitor.m
 
 } // namespace
 
-MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewSwitch, QWidget *parent)
+MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *figures, QWidget *viewSwitch,
+                         QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
       history_(new HistoryKeeper(workspace.monitor, this)),
-      bar_(new QTabBar),
-      overview_(overview),
-      viewSwitch_(viewSwitch),
+      overview_(new QWidget),
       project_(workspace.monitor.project())
 {
-    bar_->setDocumentMode(true);
-    bar_->setDrawBase(false);
-    bar_->setExpanding(false);
-    bar_->setUsesScrollButtons(false);
-    bar_->setFocusPolicy(Qt::TabFocus);
-    bar_->setAccessibleName(tr("Monitor tabs"));
-    for (const QString &title : {tr("Overview"), tr("Events"), tr("Charts"), tr("Activity"), tr("Logs")})
-        bar_->addTab(title);
-    QSizePolicy steady = viewSwitch_->sizePolicy();
-    steady.setRetainSizeWhenHidden(true); // the tabs must not move when it is hidden
-    viewSwitch_->setSizePolicy(steady);
     auto *head = new QWidget;
     auto *row = new QHBoxLayout(head);
-    row->setContentsMargins(6, 0, 12, 0);
-    row->addWidget(bar_);
+    row->setContentsMargins(16, 0, 12, 0);
+    row->addWidget(figures);
     auto *protection = new ProtectionSummary(workspace);
     row->addWidget(protection, 1);
-    row->addWidget(viewSwitch_);
+    row->addWidget(viewSwitch);
     markPane(head);
+    auto *first = new QVBoxLayout(overview_);
+    first->setContentsMargins(0, 0, 0, 0);
+    first->setSpacing(4);
+    first->addWidget(head);
+    first->addWidget(protection->panel());
+    first->addWidget(overview, 1);
     // Not a stack: its hidden pages would add to the minimum size of the window.
     auto *column = new QVBoxLayout(this);
     column->setContentsMargins(0, 0, 0, 0);
-    column->setSpacing(4);
-    column->addWidget(head);
-    column->addWidget(protection->panel());
     column->addWidget(overview_, 1);
 
-    connect(bar_, &QTabBar::currentChanged, this, &MonitorTabs::showCurrent);
     connect(&workspace.monitor, &ClusterMonitor::changed, this, &MonitorTabs::followProject);
     for (const auto &[key, step] : {std::pair(Qt::Key_PageDown, 1), std::pair(Qt::Key_PageUp, -1)}) {
         connect(new QShortcut(QKeySequence(Qt::CTRL | key), this), &QShortcut::activated, this, [this, by = step] {
-            bar_->setCurrentIndex((bar_->currentIndex() + by + bar_->count()) % bar_->count());
+            constexpr int count = Logs + 1;
+            setCurrent(static_cast<Tab>((current_ + by + count) % count));
         });
     }
     showCurrent();
 }
 
-MonitorTabs::Tab MonitorTabs::current() const
-{
-    return static_cast<Tab>(bar_->currentIndex());
-}
-
 void MonitorTabs::setCurrent(Tab tab)
 {
-    bar_->setCurrentIndex(tab);
+    if (std::exchange(current_, tab) == tab)
+        return;
+    showCurrent();
+    Q_EMIT currentChanged();
 }
 
 void MonitorTabs::showLogs(const QString &host, const QDateTime &until, const QDateTime &from)
@@ -146,7 +134,7 @@ void MonitorTabs::showCurrent()
     const bool losesFocus = isAncestorOf(focus) && !shown->isAncestorOf(focus) && !shown->isVisibleTo(this);
     setProperty("helpTopic", QString::fromLatin1(tabHelpTopics.at(now)));
     if (losesFocus)
-        bar_->setFocus();
+        setFocus();
     // Hide first: two visible pages would enlarge the window.
     for (const auto &[tab, page] : pages_) {
         if (tab != now)
@@ -155,7 +143,6 @@ void MonitorTabs::showCurrent()
     }
     workspace_.monitor.setShowsFigures(now == Charts);
     overview_->setVisible(now == Overview);
-    viewSwitch_->setVisible(now == Overview);
     shown->show();
 }
 

@@ -6,8 +6,6 @@
 
 #include <map>
 
-class QTabBar;
-
 namespace howdah::ui {
 
 class HistoryKeeper;
@@ -20,10 +18,11 @@ class MonitorTabs final : public QWidget {
 public:
     enum Tab { Overview, Events, Charts, Activity, Logs };
 
-    /// `viewSwitch` is shown beside the tab bar while Overview is the current tab.
-    MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *viewSwitch, QWidget *parent = nullptr);
+    /// `figures` and `viewSwitch` are shown above `overview`.
+    MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *figures, QWidget *viewSwitch,
+                QWidget *parent = nullptr);
 
-    [[nodiscard]] Tab current() const;
+    [[nodiscard]] Tab current() const { return current_; }
     void setCurrent(Tab tab);
     void showLogs(const QString &host, const QDateTime &until = {}, const QDateTime &from = {}); ///< "" = all hosts
     /// Activity shows this host if it is a database host, and otherwise follows the leader.
@@ -33,6 +32,7 @@ public:
     [[nodiscard]] bool hasHeightForWidth() const override { return false; }
 
 Q_SIGNALS:
+    void currentChanged();
     void memberChosen(const QString &member); ///< on the Activity tab
 
 protected:
@@ -46,9 +46,8 @@ private:
 
     Workspace &workspace_;
     HistoryKeeper *history_;
-    QTabBar *bar_;
+    Tab current_ = Overview;
     QWidget *overview_;
-    QWidget *viewSwitch_;
     std::map<Tab, MonitorTab *> pages_;
     Project project_; ///< that the pages were created for
     QString selected_;

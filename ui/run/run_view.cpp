@@ -34,6 +34,7 @@ RunView::RunView(Workspace &workspace, QWidget *parent)
     stop_->setProperty("changesHosts", true);
     transfer_->setAccessibleName(tr("Restore progress"));
     transfer_->setMaximumWidth(200);
+    transfer_->setFormat(tr("This step: %p %"));
     head_->setSpacing(10);
     head_->addWidget(progress_, 1);
     head_->addWidget(transfer_);

@@ -2,6 +2,7 @@
 
 #include <QApplication>
 #include <QFontDatabase>
+#include <QFontMetrics>
 
 namespace howdah::ui {
 
@@ -39,6 +40,11 @@ QFont captionFont()
 QFont codeFont()
 {
     return scaled(QFontDatabase::systemFont(QFontDatabase::FixedFont), -1, false);
+}
+
+int rowHeight()
+{
+    return std::max(28, QFontMetrics(QApplication::font()).height() + 8);
 }
 
 } // namespace howdah::ui

@@ -1,5 +1,6 @@
 #include "ui/theme/howdah_style.h"
 
+#include "ui/theme/fonts.h"
 #include "ui/theme/icons.h"
 #include "ui/theme/tokens.h"
 
@@ -364,6 +365,7 @@ QSize HowdahStyle::sizeFromContents(ContentsType type, const QStyleOption *optio
     case CT_LineEdit:
     case CT_ComboBox:
     case CT_SpinBox: wanted.setHeight(std::max(28, wanted.height())); break;
+    case CT_ItemViewItem: wanted.setHeight(std::max(rowHeight(), wanted.height())); break;
     case CT_HeaderSection: wanted = QSize(wanted.width() + 8, std::max(26, wanted.height())); break;
     default: break;
     }
@@ -377,6 +379,7 @@ int HowdahStyle::pixelMetric(PixelMetric metric, const QStyleOption *option, con
     case PM_LayoutVerticalSpacing: return 8;
     case PM_ButtonShiftHorizontal:
     case PM_ButtonShiftVertical: return 0;
+    case PM_HeaderDefaultSectionSizeVertical: return rowHeight();
     case PM_SplitterWidth: return 8;
     case PM_ToolBarExtensionExtent: return 24;
     default: return QProxyStyle::pixelMetric(metric, option, widget);

@@ -10,14 +10,14 @@ namespace {
 Tokens makeLight()
 {
     Tokens t;
-    t.window = QColor(0xEEF0F3);
+    t.window = QColor(0xFFFFFF);
     t.base = QColor(0xFFFFFF);
-    t.alternate = QColor(0xF7F8FA);
-    t.header = QColor(0xF3F5F7);
+    t.alternate = QColor(0xF6F7F9);
+    t.header = QColor(0xFAFBFC);
     t.text = QColor(0x1C2228);
     t.muted = QColor(0x535D68);
     t.disabled = QColor(0x8A929B);
-    t.line = QColor(0xD5DAE0);
+    t.line = QColor(0xDDE1E6);
     t.strongLine = QColor(0xB3BBC4);
     t.fieldLine = QColor(0x7B8590);
     t.grid = QColor(0xE6E9ED);
@@ -50,10 +50,10 @@ Tokens makeLight()
 Tokens makeDark()
 {
     Tokens t;
-    t.window = QColor(0x23272C);
+    t.window = QColor(0x1A1D21);
     t.base = QColor(0x1A1D21);
     t.alternate = QColor(0x1F2327);
-    t.header = QColor(0x262B30);
+    t.header = QColor(0x1F2327);
     t.text = QColor(0xE4E7EB);
     t.muted = QColor(0xA6AFBA);
     t.disabled = QColor(0x6E7782);

@@ -89,18 +89,15 @@ void Card::paintEvent(QPaintEvent *)
     painter.setRenderHint(QPainter::Antialiasing);
     const QRectF frame = QRectF(rect()).adjusted(0.5, 0.5, -0.5, -0.5);
     QPainterPath path;
-    path.addRoundedRect(frame, 3, 3);
+    path.addRoundedRect(frame, 6, 6);
     painter.fillPath(path, tokens.base);
-    if (head_->isVisible()) {
+    if (head_->isVisible() && tone_) {
         painter.save();
         painter.setClipPath(path);
-        painter.fillRect(QRect(0, 0, width(), head_->geometry().bottom() + 1),
-                         tone_ ? tokens.of(*tone_).soft : tokens.header);
-        painter.setPen(tone_ ? tokens.of(*tone_).line : tokens.line);
-        painter.drawLine(0, head_->geometry().bottom() + 1, width(), head_->geometry().bottom() + 1);
+        painter.fillRect(QRect(0, 0, width(), head_->geometry().bottom() + 1), tokens.of(*tone_).soft);
         painter.restore();
     }
-    painter.setPen(QPen(tone_ ? tokens.of(*tone_).text : tokens.strongLine, 1));
+    painter.setPen(QPen(tone_ ? tokens.of(*tone_).text : tokens.line, 1));
     painter.drawPath(path);
 }
 

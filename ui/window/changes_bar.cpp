@@ -1,7 +1,10 @@
 #include "ui/window/changes_bar.h"
 
+#include "core/record/local_origin.h"
 #include "core/record/shared_project.h"
+#include "core/record/staleness.h"
 #include "core/run/survey/deployed_project.h"
+#include "ui/document/tasks.h"
 #include "ui/widgets/forms/field_labels.h"
 #include "ui/widgets/inline_question.h"
 
@@ -35,9 +38,11 @@ ChangesBar::ChangesBar(Workspace &workspace, QWidget *parent)
       workspace_(workspace),
       card_(new InlineQuestion(Tone::Accent)),
       apply_(card_->addButton(tr("Apply changes…"))),
-      discard_(card_->addButton(tr("Discard")))
+      discard_(card_->addButton(tr("Discard"))),
+      merge_(card_->addButton(tr("Update the project…")))
 {
     card_->setButtonsInRow();
+    offerTask(*merge_, {TaskId::Pull});
     apply_->setObjectName(QStringLiteral("apply"));
     apply_->setProperty("tone", QStringLiteral("primary"));
     discard_->setObjectName(QStringLiteral("discard"));
@@ -74,13 +79,17 @@ void ChangesBar::followMonitor()
     if (!deployed.isValid() || (std::exchange(read_, deployed) == deployed && !retry_.hasExpired()))
         return;
     retry_ = QDeadlineTimer(QDeadlineTimer::Forever);
-    reading_.start([member = addressOf(monitor.project(), *leader, workspace_.access().knownHostsFile),
-                    cluster = monitor.project().cluster, factory = workspace_.access().connect](
-                       const std::stop_token &stop) { return readRecordFrom(member, cluster, factory, stop); },
-                   [this, deployed](const Result<ClusterRecord> &record) {
-                       if (read_ == deployed)
-                           setRecord(record);
-                   });
+    reading_.start(
+        [member = addressOf(monitor.project(), *leader, workspace_.access().knownHostsFile),
+         project = monitor.project(), file = workspace_.document.path(),
+         factory = workspace_.access().connect](const std::stop_token &stop) {
+            return std::pair(readRecordFrom(member, project.cluster, factory, stop), originOf(project.id, file));
+        },
+        [this, deployed](const std::pair<Result<ClusterRecord>, ProjectOrigin> &found) {
+            origin_ = found.second;
+            if (read_ == deployed)
+                setRecord(found.first);
+        });
 }
 
 void ChangesBar::setRecord(Result<ClusterRecord> record)
@@ -137,7 +146,19 @@ void ChangesBar::refresh()
     }
     const Result<ClusterRecord> &record = *record_;
     card_->setToolTip(record ? QString() : record.error().what.toHtmlEscaped().prepend(QStringLiteral("<p>")));
-    discard_->setVisible(record.has_value());
+    const std::vector<MissedChange> missed =
+        keys.isEmpty() || !record ? std::vector<MissedChange>()
+                                  : stalenessOf(*record, {sharedProject(workspace_.document.project()), {}}, origin_)
+                                        .of(MissedChange::Kind::Setting);
+    discard_->setVisible(record && missed.empty());
+    apply_->setVisible(missed.empty());
+    merge_->setVisible(!missed.empty());
+    if (!missed.empty()) {
+        card_->setHeadline(tr("The project lacks what %1 has deployed: %2")
+                               .arg(shortLine(missed.back().revision.who), changeName(missed.back().key)));
+        show();
+        return;
+    }
     if (!record) {
         card_->setHeadline(
             tr("Could not read the last deployment from the leader, so undeployed changes are not listed"));

@@ -1,6 +1,7 @@
 #pragma once
 
 #include "core/record/cluster_record.h"
+#include "core/record/project_origin.h"
 #include "ui/document/workspace.h"
 
 #include <QDeadlineTimer>
@@ -38,6 +39,8 @@ private:
     InlineQuestion *card_;
     QPushButton *apply_;
     QPushButton *discard_;
+    QPushButton *merge_;
+    ProjectOrigin origin_;
     std::optional<Result<ClusterRecord>> record_; ///< absent until it has been read
     std::optional<QJsonObject> config_;           ///< of Patroni, as last seen
     QDeadlineTimer retry_{QDeadlineTimer::Forever};

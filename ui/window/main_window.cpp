@@ -8,7 +8,6 @@
 #include "ui/monitor/monitor_actions.h"
 #include "ui/monitor/monitor_page.h"
 #include "ui/start/start_page.h"
-#include "ui/theme/icons.h"
 #include "ui/widgets/panes.h"
 #include "ui/widgets/screen_room.h"
 #include "ui/window/changes_bar.h"
@@ -19,10 +18,10 @@
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
-#include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/window/notifier.h"
 #include "ui/window/production_mark.h"
+#include "ui/window/project_bar.h"
 #include "ui/window/project_files.h"
 #include "ui/window/read_only_memory.h"
 #include "ui/window/recent_keeper.h"
@@ -35,7 +34,6 @@
 #include <QSettings>
 #include <QStackedWidget>
 #include <QStatusBar>
-#include <QTabWidget>
 #include <QVBoxLayout>
 
 namespace howdah::ui {
@@ -58,7 +56,7 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
       flow_(new DeployFlow(*workspace_, this)),
       menu_(new MainMenu(*menuBar(), *workspace_, monitor_->actions(), this)),
       locator_(new Locator([this] { return targets(); })),
-      modeBar_(new ModeBar(locator_)),
+      projectBar_(new ProjectBar(locator_)),
       questions_(new QuestionStack(workspace_->interaction)),
       changes_(new ChangesBar(*workspace_)),
       stack_(new QStackedWidget),
@@ -70,22 +68,19 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     setMinimumSize(1024, 600); // 1920x1080 at 150 % has 1280x720
     setAcceptDrops(true);
     setWindowIcon(QIcon(QStringLiteral(":/icons/howdah.svg")));
-    addToolBar(modeBar_);
-    modeBar_->addMode(tr("Set up"), icon(QStringLiteral("tools-wizard")));
-    modeBar_->addMode(tr("Monitor"), icon(QStringLiteral("speedometer")));
-    modeBar_->addMode(tr("Backups"), icon(QStringLiteral("backup")));
-    for (const Step page : {Step::Databases, Step::Parameters})
-        modeBar_->addMode(title(page), icon(iconName(page)));
-    connect(modeBar_, &ModeBar::modeChosen, this, &MainWindow::showMode);
-    connect(modeBar_, &ModeBar::readOnlyChosen, this, [this](bool readOnly) {
+    menuBar()->setNativeMenuBar(false); // a global menu has no corner
+    menuBar()->setCornerWidget(projectBar_);
+    connect(projectBar_, &ProjectBar::readOnlyChosen, this, [this](bool readOnly) {
         read_only::keep(workspace_->document.project().id, readOnly);
         setReadOnly(readOnly);
     });
 
     auto *central = new QWidget;
-    auto *layout = new QVBoxLayout(central);
-    layout->setContentsMargins(0, 0, 0, 0);
-    layout->setSpacing(0);
+    auto *columns = new QHBoxLayout(central);
+    columns->setContentsMargins(0, 0, 0, 0);
+    columns->setSpacing(0);
+    auto *layout = new QVBoxLayout;
+    columns->addLayout(layout, 1);
     layout->addWidget(notices_);
     pages_ = new QVBoxLayout;
     pages_->addWidget(stack_, 1);
@@ -109,12 +104,17 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     });
     notices_->addCard(questions_);
     markPane(changes_);
-    markPane(modeBar_);
+    markPane(projectBar_);
     markPane(notices_);
 
     connectMenu();
     makeStart();
     makeSetup();
+    sidebar_ = new Sidebar(setup_->rail());
+    columns->insertWidget(0, sidebar_);
+    markPane(sidebar_);
+    connect(sidebar_, &Sidebar::chosen, this, &MainWindow::showPlace);
+    connect(monitor_, &MonitorPage::tabChanged, this, &MainWindow::markPlace);
     makeClusterPages();
     connectRuns();
     connectWork();
@@ -151,7 +151,7 @@ void MainWindow::switchTo(const QString &path, bool readOnly)
     if (!hasProject())
         files_->open(path, readOnly);
     else if (path == workspace_->document.path() && !readOnly)
-        modeBar_->setMode(workspace_->hasServed() ? monitorMode : setUpMode);
+        showPlace(workspace_->hasServed() ? Place::Monitor : Place::SetUp);
     else if (workspace_->deployment.isRunning() || !workspace_->operations.titles().isEmpty())
         Q_EMIT windowWanted(path); // the run keeps its window
     else
@@ -175,7 +175,7 @@ void MainWindow::goTo(Step step)
 
 void MainWindow::showMonitor()
 {
-    modeBar_->setMode(monitorMode);
+    showPlace(Place::Monitor);
 }
 
 void MainWindow::showClusters()
@@ -185,18 +185,22 @@ void MainWindow::showClusters()
     placeNotices();
 }
 
-void MainWindow::showMode(int mode)
+void MainWindow::showPlace(Place place)
 {
     if (!hasProject_)
         return;
-    if (mode == monitorMode || mode == backupsMode) {
+    if (place <= Place::Logs)
+        return monitor_->showTab(static_cast<MonitorTabs::Tab>(place)); // which requests Place::Monitor
+    if (place == Place::Monitor || place == Place::Backups) {
         monitor_->start();
         backups_->refresh();
-        stack_->setCurrentWidget(mode == monitorMode ? static_cast<QWidget *>(monitor_) : backups_);
-    } else if (mode != setUpMode) {
+        stack_->setCurrentWidget(place == Place::Monitor ? static_cast<QWidget *>(monitor_) : backups_);
+    } else if (place != Place::SetUp) {
         if (workspace_->hasServed() || !workspace_->document.path().isEmpty()) // a colleague may have deployed it
             monitor_->start();
-        stack_->setCurrentWidget(mode == databasesMode ? databases_ : setup_->page(Step::Parameters));
+        const bool showsTables = place == Place::Tables || workspace_->document.project().isForeign();
+        stack_->setCurrentWidget(
+            showsTables ? tables_ : setup_->page(place == Place::Databases ? Step::Databases : Step::Parameters));
     } else {
         if (!workspace_->hasServed()) // a running cluster stays monitored
             monitor_->stop();
@@ -206,10 +210,26 @@ void MainWindow::showMode(int mode)
     placeNotices();
 }
 
+void MainWindow::markPlace()
+{
+    const QMap<const QWidget *, std::optional<Place>> places{
+        {monitor_, static_cast<Place>(monitor_->tab())},     {backups_, Place::Backups},
+        {setup_->page(Step::Databases), Place::Databases},   {tables_, Place::Tables},
+        {setup_->page(Step::Parameters), Place::Parameters}, {setup_, Place::SetUp}};
+    sidebar_->setCurrent(places.value(stack_->currentWidget()));
+}
+
+void MainWindow::resizeEvent(QResizeEvent *event)
+{
+    constexpr int roomForTitles = 1200;
+    sidebar_->setNarrow(width() < roomForTitles);
+    QMainWindow::resizeEvent(event);
+}
+
 void MainWindow::setReadOnly(bool readOnly)
 {
     workspace_->setReadOnly(readOnly);
-    modeBar_->setReadOnly(readOnly);
+    projectBar_->setReadOnly(readOnly);
     monitor_->setReadOnly(readOnly);
     backups_->setReadOnly(readOnly);
     flow_->setReadOnly(readOnly);
@@ -217,6 +237,7 @@ void MainWindow::setReadOnly(bool readOnly)
 
 void MainWindow::placeNotices()
 {
+    markPlace();
     // The Hosts page shows them beside the host that they are about; the start page's dialogs show their own.
     const bool hostsPage = stack_->currentWidget() == setup_ && setup_->step() == Step::Hosts;
     questions_->setOn(hasProject() && !hostsPage);
@@ -230,7 +251,8 @@ void MainWindow::showStart()
     hasProject_ = false;
     monitor_->stop();
     showClusters();
-    modeBar_->hide();
+    projectBar_->hide();
+    sidebar_->hide();
     menu_->setHasProject(false);
     setWindowTitle(tr("Howdah"));
     markProduction();
@@ -242,8 +264,9 @@ void MainWindow::showProject()
     hasProject_ = true;
     monitor_->stop(); // of the project before
     stack_->setCurrentWidget(setup_);
-    modeBar_->setMode(setUpMode);
-    modeBar_->show();
+    showPlace(Place::SetUp);
+    projectBar_->show();
+    sidebar_->show();
     menu_->setHasProject(true);
     setReadOnly(read_only::ofOpened(workspace_->document.project().id, files_->isReadOnly(),
                                     !workspace_->document.path().isEmpty()));
@@ -253,8 +276,9 @@ void MainWindow::showProject()
     updateTitles();
     // What runs is opened for how it is; whoever was changing the design goes on with that.
     // Monitor also finds a first deployment that was interrupted on the command line.
-    if ((workspace_->hasServed() || remembersRevision(workspace_->document.project().id))
-        && !workspace_->document.isModified())
+    const bool exists = workspace_->hasServed() || remembersRevision(workspace_->document.project().id);
+    sidebar_->setStepsFirst(!exists);
+    if (exists && !workspace_->document.isModified())
         showMonitor();
 }
 

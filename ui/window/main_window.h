@@ -1,12 +1,12 @@
 #pragma once
 
 #include "ui/document/workspace.h"
+#include "ui/window/sidebar.h"
 #include "ui/wizard/step.h"
 
 #include <QMainWindow>
 
 class QStackedWidget;
-class QTabWidget;
 class QVBoxLayout;
 
 namespace howdah::ui {
@@ -20,7 +20,7 @@ class LeaveFlow;
 class MonitorPage;
 class Locator;
 class MainMenu;
-class ModeBar;
+class ProjectBar;
 class NoticeArea;
 class Notifier;
 class ProductionMark;
@@ -36,7 +36,7 @@ class StatusLine;
 struct Target;
 struct Task;
 
-/// The window of one cluster, or of none yet: menus, mode bar, the start page or the modes of the project, status bar. It puts the parts
+/// The window of one cluster, or of none yet: menus, sidebar, the start page or the pages of the project, status bar. It puts the parts
 /// together and passes on what they say; it decides nothing about a cluster.
 class MainWindow final : public QMainWindow {
     Q_OBJECT
@@ -54,6 +54,7 @@ public:
     [[nodiscard]] Workspace &workspace() { return *workspace_; }
     [[nodiscard]] bool hasProject() const { return hasProject_; }
     void showMonitor();
+    void showPlace(Place place);
     void showClusters();
 
 Q_SIGNALS:
@@ -67,17 +68,12 @@ Q_SIGNALS:
 
 protected:
     void customEvent(QEvent *event) override;
+    void resizeEvent(QResizeEvent *event) override;
     void closeEvent(QCloseEvent *event) override;
     void dragEnterEvent(QDragEnterEvent *event) override;
     void dropEvent(QDropEvent *event) override;
 
 private:
-    static constexpr int setUpMode = 0;
-    static constexpr int monitorMode = 1;
-    static constexpr int backupsMode = 2;
-    static constexpr int databasesMode = 3;
-    static constexpr int parametersMode = 4;
-
     void connectMenu();
     void makeStart();
     void connectStart();
@@ -87,20 +83,20 @@ private:
     [[nodiscard]] ApplyDialog &makeApplyDialog(bool isReviewed = false);
     void showHistory(int revision = 0);
     void deploy(const std::shared_ptr<const ComparedPlan> &compared, const Consent &consent, bool restart);
-    [[nodiscard]] bool showsClusterPage() const; ///< Databases or Parameters
+    [[nodiscard]] bool showsClusterPage() const; ///< Databases, Table health or Parameters
     void connectRuns();
     void fillSwitcher();
     void openTask(const Task &task);
     void saveBeforeDeploy(const std::function<void()> &deploy);
     void connectWork();
     void showStart();
-    void showMode(int mode);
+    void markPlace();
     void placeNotices();
     void setReadOnly(bool readOnly);
     void showProject();
     void maybeCompare();
     void closeProject();
-    void showDeployed(); ///< in the bar of modes: how far the deployment is
+    void showDeployed(); ///< beside the menus: how far the deployment is
     void updateTitles();
     void markProduction();
     [[nodiscard]] QString helpPage() const;
@@ -117,10 +113,11 @@ private:
     KitFlow *kit_ = nullptr;
     SiteFlow *sites_ = nullptr;
     BackupView *backups_ = nullptr;
-    QTabWidget *databases_ = nullptr;
+    QWidget *tables_ = nullptr;
+    Sidebar *sidebar_ = nullptr;
     MainMenu *menu_;
     Locator *locator_;
-    ModeBar *modeBar_;
+    ProjectBar *projectBar_;
     QuestionStack *questions_;
     ChangesBar *changes_;
     QStackedWidget *stack_;

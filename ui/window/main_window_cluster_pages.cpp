@@ -16,40 +16,34 @@
 #include "ui/window/flows/restart_flow.h"
 #include "ui/window/flows/site_flow.h"
 #include "ui/window/main_menu.h"
-#include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/wizard/setup_view.h"
 
 #include <QStackedWidget>
-#include <QTabWidget>
 
 namespace howdah::ui {
 
 void MainWindow::makeClusterPages()
 {
     auto *users = new UsersPage(*workspace_);
-    databases_ = new QTabWidget;
-    databases_->setDocumentMode(true);
-    databases_->addTab(users, users->accessibleName());
-    databases_->addTab(new TableHealthView(*workspace_), tr("Table health"));
-    stack_->addWidget(databases_);
+    stack_->addWidget(users);
+    tables_ = new TableHealthView(*workspace_);
+    stack_->addWidget(tables_);
     setup_->setPage(Step::Databases, users);
     auto *parameters = new ParametersPage(*workspace_);
     stack_->addWidget(parameters);
     setup_->setPage(Step::Parameters, parameters);
 
     connect(setup_, &SetupView::pageRequested, this, [this](Step step) {
-        if (step == Step::Databases)
-            databases_->setCurrentIndex(0);
-        modeBar_->setMode(step == Step::Databases    ? databasesMode
-                          : step == Step::Parameters ? parametersMode
-                                                     : setUpMode);
+        showPlace(step == Step::Databases    ? Place::Databases
+                  : step == Step::Parameters ? Place::Parameters
+                                             : Place::SetUp);
     });
     // Howdah does not deploy to a cluster that it has not set up.
     connect(&workspace_->document, &ProjectDocument::changed, this, [this] {
         const bool isForeign = workspace_->document.project().isForeign();
-        modeBar_->setModeVisible(parametersMode, !isForeign);
-        databases_->setTabVisible(0, !isForeign);
+        sidebar_->setOffered(Place::Databases, !isForeign);
+        sidebar_->setOffered(Place::Parameters, !isForeign);
     });
     const MonitorActions &actions = monitor_->actions();
     connect(&actions, &MonitorActions::usersRequested, this, [this] { goTo(Step::Databases); });
@@ -76,7 +70,8 @@ void MainWindow::makeClusterPages()
 
 bool MainWindow::showsClusterPage() const
 {
-    return stack_->currentWidget() == databases_ || stack_->currentWidget() == setup_->page(Step::Parameters);
+    return stack_->currentWidget() == tables_ || stack_->currentWidget() == setup_->page(Step::Databases)
+           || stack_->currentWidget() == setup_->page(Step::Parameters);
 }
 
 /// Before the first deployment, the changes stay in the project until Review.

@@ -10,7 +10,7 @@
 #include "ui/widgets/panes.h"
 #include "ui/window/locator.h"
 #include "ui/window/main_menu.h"
-#include "ui/window/mode_bar.h"
+#include "ui/window/project_bar.h"
 #include "ui/window/project_files.h"
 #include "ui/window/project_targets.h"
 #include "ui/window/secret_manager_dialog.h"
@@ -23,7 +23,6 @@
 #include <QApplication>
 #include <QMenu>
 #include <QStackedWidget>
-#include <QTabWidget>
 
 namespace howdah::ui {
 
@@ -41,18 +40,15 @@ void MainWindow::connectMenu()
     connect(menu_->file().saveAs, &QAction::triggered, this, [this] { files_->saveAs(); });
     connect(menu_->file().closeProject, &QAction::triggered, this, &MainWindow::closeProject);
     connect(menu_->file().quit, &QAction::triggered, this, &QApplication::closeAllWindows);
-    connect(modeBar_->switcher(), &QMenu::aboutToShow, this, &MainWindow::fillSwitcher);
+    connect(projectBar_->switcher(), &QMenu::aboutToShow, this, &MainWindow::fillSwitcher);
     connect(menu_, &MainMenu::locatorWanted, this, [this] { locator_->setFocus(Qt::ShortcutFocusReason); });
-    connect(menu_, &MainMenu::setUpChosen, this, [this] { modeBar_->setMode(setUpMode); });
+    connect(menu_, &MainMenu::setUpChosen, this, [this] { showPlace(Place::SetUp); });
     connect(menu_, &MainMenu::clustersChosen, this, &MainWindow::showClusters);
     connect(menu_, &MainMenu::stepChosen, this, &MainWindow::goTo);
     connect(menu_, &MainMenu::monitorChosen, this, &MainWindow::showMonitor);
-    connect(menu_, &MainMenu::backupsChosen, this, [this] { modeBar_->setMode(backupsMode); });
+    connect(menu_, &MainMenu::backupsChosen, this, [this] { showPlace(Place::Backups); });
     connect(menu_, &MainMenu::eventsChosen, this, [this] { monitor_->showTab(MonitorTabs::Events); });
-    connect(menu_, &MainMenu::tablesChosen, this, [this] {
-        modeBar_->setMode(databasesMode);
-        databases_->setCurrentIndex(1);
-    });
+    connect(menu_, &MainMenu::tablesChosen, this, [this] { showPlace(Place::Tables); });
     connect(&menu_->production(), &QAction::triggered, this, [this](bool isOn) {
         recent_.update(workspace_->document.path(), [isOn](RecentProject &entry) { entry.isProduction = isOn; });
     });
@@ -74,7 +70,7 @@ void MainWindow::connectMenu()
 void MainWindow::fillSwitcher()
 {
     constexpr qsizetype listed = 11;
-    QMenu *menu = modeBar_->switcher();
+    QMenu *menu = projectBar_->switcher();
     menu->clear();
     for (const RecentProject &project : recent_.all()) {
         if (project.path == workspace_->document.path() || menu->actions().size() == listed)
@@ -100,7 +96,9 @@ QString MainWindow::helpPage() const
 {
     if (stack_->currentWidget() == start_)
         return QStringLiteral("index");
-    if (stack_->currentWidget() == databases_)
+    if (stack_->currentWidget() == tables_)
+        return QStringLiteral("table-health");
+    if (stack_->currentWidget() == setup_->page(Step::Databases))
         return QStringLiteral("users");
     if (showsClusterPage())
         return QStringLiteral("postgresql.md#parameters");

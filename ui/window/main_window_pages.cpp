@@ -16,9 +16,9 @@
 #include "ui/window/flows/start_flow.h"
 #include "ui/window/kit/kit_flow.h"
 #include "ui/window/main_menu.h"
-#include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/window/notifier.h"
+#include "ui/window/project_bar.h"
 #include "ui/window/project_files.h"
 #include "ui/window/status_line.h"
 #include "ui/wizard/alerting/alerting_page.h"
@@ -120,7 +120,7 @@ void MainWindow::makeSetup()
         notifier_->tell(workspace_->document.title(), text, false);
     });
     connect(monitor_, &MonitorPage::stateChanged, this, [this](State state, const QString &text) {
-        modeBar_->setProject(workspace_->document.title(), state, text);
+        projectBar_->setProject(workspace_->document.title(), state, text);
     });
     connect(monitor_, &MonitorPage::successOutdated, this, [this] { status_->say(State::Off, {}); });
     connect(&monitor_->operations(), &OperationsPanel::succeeded, this,

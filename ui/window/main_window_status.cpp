@@ -6,9 +6,9 @@
 #include "ui/monitor/monitor_page.h"
 #include "ui/widgets/text.h"
 #include "ui/window/main_menu.h"
-#include "ui/window/mode_bar.h"
 #include "ui/window/notifier.h"
 #include "ui/window/production_mark.h"
+#include "ui/window/project_bar.h"
 #include "ui/window/project_files.h"
 #include "ui/window/status_line.h"
 #include "ui/window/window_words.h"
@@ -65,7 +65,7 @@ void MainWindow::showDeployed()
     if (!hasProject() || stack_->currentWidget() != setup_ || workspace_->monitor.isWatching())
         return;
     const StepStatus deployed = statusOf(Step::Deploy, *workspace_);
-    modeBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
+    projectBar_->setProject(workspace_->document.title(), deployed.state, deployed.line);
 }
 
 void MainWindow::markProduction()
@@ -74,7 +74,7 @@ void MainWindow::markProduction()
     const bool isProduction = entry != nullptr && entry->isProduction;
     menu_->production().setChecked(isProduction);
     menu_->production().setEnabled(entry != nullptr); // the mark is kept with the project's file name
-    modeBar_->setProduction(isProduction);
+    projectBar_->setProduction(isProduction);
     production_->setOn(isProduction);
 }
 

@@ -7,11 +7,11 @@
 #include "ui/widgets/text.h"
 #include "ui/wizard/step_rail.h"
 
+#include <QEvent>
 #include <QHBoxLayout>
 #include <QLabel>
 #include <QPainter>
 #include <QPushButton>
-#include <QResizeEvent>
 #include <QStackedWidget>
 #include <QVBoxLayout>
 
@@ -21,30 +21,14 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int narrowBelow = 1200; // pixels of the whole view
-
-/// A plain area with a line at one of its edges.
-class Edged final : public QWidget {
-public:
-    explicit Edged(Qt::Edge edge) : edge_(edge)
-    {
-        setBackgroundRole(QPalette::AlternateBase);
-        setAutoFillBackground(edge == Qt::RightEdge);
-    }
-
+class Footer final : public QWidget {
 protected:
     void paintEvent(QPaintEvent *) override
     {
         QPainter painter(this);
-        painter.setPen(tokensOf(palette()).strongLine);
-        if (edge_ == Qt::RightEdge)
-            painter.drawLine(rect().topRight(), rect().bottomRight());
-        else
-            painter.drawLine(rect().topLeft(), rect().topRight());
+        painter.setPen(tokensOf(palette()).line);
+        painter.drawLine(rect().topLeft(), rect().topRight());
     }
-
-private:
-    Qt::Edge edge_;
 };
 
 Step stepBefore(Step step)
@@ -62,7 +46,7 @@ Step stepAfter(Step step)
 SetupView::SetupView(Workspace &workspace, QWidget *parent)
     : QWidget(parent),
       workspace_(workspace),
-      rail_(new StepRail(workspace)),
+      rail_(new StepRail(workspace, this)),
       stack_(new QStackedWidget),
       state_(new StateIcon),
       sentence_(textLabel()),
@@ -71,13 +55,8 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
       back_(new QPushButton(tr("Bac&k"))),
       next_(new QPushButton)
 {
-    auto *side = new Edged(Qt::RightEdge);
-    auto *sideLayout = new QVBoxLayout(side);
-    sideLayout->setContentsMargins(0, 8, 1, 0);
-    sideLayout->setSpacing(0);
-    sideLayout->addWidget(rail_, 1);
-
-    auto *footer = new Edged(Qt::TopEdge);
+    rail_->hide(); // until a sidebar takes it
+    auto *footer = new Footer;
     auto *footerLayout = new QHBoxLayout(footer);
     footerLayout->setContentsMargins(16, 10, 16, 10);
     footerLayout->addWidget(state_);
@@ -89,16 +68,12 @@ SetupView::SetupView(Workspace &workspace, QWidget *parent)
     footerLayout->addWidget(next_, 0, Qt::AlignBottom);
     next_->setDefault(true);
 
-    auto *right = new QVBoxLayout;
-    right->setSpacing(0);
-    right->addWidget(stack_, 1);
-    right->addWidget(footer);
-    auto *layout = new QHBoxLayout(this);
+    auto *layout = new QVBoxLayout(this);
     layout->setContentsMargins(0, 0, 0, 0);
     layout->setSpacing(0);
-    layout->addWidget(side);
-    layout->addLayout(right, 1);
-    for (QWidget *pane : std::initializer_list<QWidget *>{side, stack_, footer})
+    layout->addWidget(stack_, 1);
+    layout->addWidget(footer);
+    for (QWidget *pane : std::initializer_list<QWidget *>{stack_, footer})
         markPane(pane);
 
     connect(resume_, &QPushButton::clicked, this, [this] { goTo(Step::Review); });
@@ -206,15 +181,7 @@ void SetupView::showField(const QString &field)
 
 void SetupView::addCard(QWidget *card)
 {
-    static_cast<QBoxLayout *>(layout()->itemAt(1)->layout())->insertWidget(1, card);
-}
-
-void SetupView::resizeEvent(QResizeEvent *event)
-{
-    const bool narrow = event->size().width() < narrowBelow;
-    if (narrow != rail_->isNarrow())
-        rail_->setNarrow(narrow);
-    QWidget::resizeEvent(event);
+    static_cast<QBoxLayout *>(layout())->insertWidget(1, card);
 }
 
 void SetupView::update()

@@ -14,7 +14,7 @@ namespace howdah::ui {
 class StateIcon;
 class StepRail;
 
-/// Setting a cluster up: the rail of steps, the page of the current one, and the way back and on. Steps are gone to in any order.
+/// Setting a cluster up: the page of the current step, and the way back and on. Steps are gone to in any order.
 class SetupView final : public QWidget {
     Q_OBJECT
 
@@ -29,6 +29,7 @@ public:
     /// Next and Back pass over them, until another project is opened. They must lie between Hosts and Review.
     void skipSteps(const QList<Step> &steps);
     void showField(const QString &field); ///< by its key in the project file
+    [[nodiscard]] StepRail *rail() const { return rail_; }
     [[nodiscard]] Step step() const { return step_; }
     [[nodiscard]] QWidget *page(Step step) const { return pages_.value(step); }
     /// Between the page and the footer, where it moves neither a field nor a button when it appears.
@@ -39,7 +40,6 @@ Q_SIGNALS:
     void pageRequested(howdah::ui::Step step); ///< by every goTo(): the window is to bring it to the front
 
 protected:
-    void resizeEvent(QResizeEvent *event) override;
     void changeEvent(QEvent *event) override;
 
 private:

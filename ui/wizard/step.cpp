@@ -317,7 +317,7 @@ QString title(Step step)
     case Step::Hosts: return Text::tr("Hosts");
     case Step::Disks: return Text::tr("Disks");
     case Step::Postgres: return Text::tr("PostgreSQL");
-    case Step::Backups: return Text::tr("Backups");
+    case Step::Backups: return Text::tr("Backup storage");
     case Step::Network: return Text::tr("Network");
     case Step::Alerting: return Text::tr("Alerting");
     case Step::Review: return Text::tr("Review");

@@ -27,15 +27,13 @@ private:
     std::array<StepStatus, wizardSteps.size()> shown_;
 };
 
-/// The steps at the left of the window; narrow: their pictures alone.
+/// The steps, for the sidebar.
 class StepRail final : public QListView {
     Q_OBJECT
 
 public:
     explicit StepRail(Workspace &workspace, QWidget *parent = nullptr);
 
-    void setNarrow(bool narrow);
-    [[nodiscard]] bool isNarrow() const { return narrow_; }
     void setStep(Step step);
     void setVisited(const VisitedSteps &visited) { steps_->setVisited(visited); }
 
@@ -44,7 +42,6 @@ Q_SIGNALS:
 
 private:
     StepModel *steps_;
-    bool narrow_ = false;
 };
 
 } // namespace howdah::ui

@@ -107,9 +107,13 @@ Result<Activity> parseActivity(const QByteArray &output)
 
 const ServerSession *oldestTransaction(const Activity &activity)
 {
-    const auto found = std::max_element(
-        activity.sessions.begin(), activity.sessions.end(),
-        [](const ServerSession &a, const ServerSession &b) { return a.transactionSeconds < b.transactionSeconds; });
+    const auto found =
+        std::max_element(activity.sessions.begin(), activity.sessions.end(),
+                         [](const ServerSession &a,
+                            const ServerSession &b) { // within one second, a blocker has begun before its waiters
+                             return std::tuple(a.transactionSeconds, a.heldBack, a.waitsFor.empty())
+                                    < std::tuple(b.transactionSeconds, b.heldBack, b.waitsFor.empty());
+                         });
     return found != activity.sessions.end() && found->transactionSeconds ? &*found : nullptr;
 }
 

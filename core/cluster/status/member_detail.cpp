@@ -108,4 +108,15 @@ std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts)
     return found;
 }
 
+std::optional<double> fullestDataDisk(const Project &project, const HostFacts &facts)
+{
+    std::optional<double> most;
+    for (const Mount &mount : dataMounts(project, facts)) {
+        if (mount.size > 0)
+            most = std::max(most.value_or(0),
+                            100 - 100 * static_cast<double>(mount.available) / static_cast<double>(mount.size));
+    }
+    return most;
+}
+
 } // namespace howdah

@@ -34,5 +34,7 @@ struct MemberDetail {
 /// The filesystems that hold a member's data, as far as the facts have them: those of the project's mount points and of the data,
 /// WAL and tablespace directories, each once.
 [[nodiscard]] std::vector<Mount> dataMounts(const Project &project, const HostFacts &facts);
+/// The percentage that is used.
+[[nodiscard]] std::optional<double> fullestDataDisk(const Project &project, const HostFacts &facts);
 
 } // namespace howdah

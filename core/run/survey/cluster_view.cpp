@@ -65,6 +65,16 @@ HostFacts answered(const HostSample &sample, std::optional<HostFacts> before)
     return facts;
 }
 
+std::optional<double> transactionRate(const HostFacts &before, const HostFacts &now)
+{
+    const std::optional<WorkCounters> first = before.live ? before.live->work : std::nullopt;
+    const std::optional<WorkCounters> last = now.live ? now.live->work : std::nullopt;
+    if (!first || !last || last->at <= first->at || last->transactions < first->transactions)
+        return std::nullopt;
+    return 1000 * (static_cast<double>(last->transactions) - static_cast<double>(first->transactions))
+           / (static_cast<double>(last->at) - static_cast<double>(first->at));
+}
+
 } // namespace
 
 ClusterView::ClusterView(Project project) : project_(std::move(project)), status_(clusterStatus(project_, {})) {}
@@ -94,6 +104,8 @@ void ClusterView::take(const HostSample &sample)
     if (project_.findHost(sample.host) == nullptr)
         return;
     MonitoredHost &host = hosts_[sample.host];
+    if (sample.facts && sample.look != Look::Patroni)
+        host.transactions = host.facts && !host.isLost() ? transactionRate(*host.facts, *sample.facts) : std::nullopt;
     if (sample.facts) {
         host.facts = answered(sample, std::move(host.facts));
         host.answered = QDateTime::fromMSecsSinceEpoch(sample.when, Qt::UTC);
@@ -102,6 +114,7 @@ void ClusterView::take(const HostSample &sample)
         host.error.reset();
     } else {
         host.error = sample.facts.error();
+        host.transactions.reset();
     }
 
     if (host.isLost())

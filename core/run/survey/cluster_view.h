@@ -9,10 +9,11 @@ namespace howdah {
 
 /// The last answer of one host, and its age.
 struct MonitoredHost {
-    std::optional<HostFacts> facts; ///< of the last time that it answered
-    QDateTime answered;             ///< when that was, UTC; invalid = never
-    QDateTime told;                 ///< when it last answered for more than its Patroni, UTC
-    std::optional<Error> error;     ///< why it does not answer now
+    std::optional<HostFacts> facts;       ///< of the last time that it answered
+    QDateTime answered;                   ///< when that was, UTC; invalid = never
+    QDateTime told;                       ///< when it last answered for more than its Patroni, UTC
+    std::optional<Error> error;           ///< why it does not answer now
+    std::optional<double> transactions{}; ///< a second, between its last two answers
     [[nodiscard]] bool isLost() const { return error.has_value(); }
 };
 
@@ -64,6 +65,8 @@ public:
     {
         return lags_.value(member);
     }
+    /// On the leader, between its last two answers.
+    [[nodiscard]] std::optional<double> transactionsPerSecond() const { return host(status_.leader).transactions; }
 
 private:
     void dropStaleHosts();

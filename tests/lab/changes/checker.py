@@ -3,8 +3,8 @@
 Each line of a history is a JSON object with an "event"; times are seconds since the epoch.
 
     row       as in chaos/checker.py
-    step      number, step, start, end, exit, code (of the error), downtime (of the preview), plan_exit (afterward),
-              is_writing (afterward), runs (the members that answer afterward)
+    step      number, step, start, end, exit, code (of the error), downtime and changes (of the preview),
+              plan_exit (afterward), is_writing (afterward), runs (the members that answer afterward)
     by-hand   step, alerts (the kinds that it added to status), starts and streams (the replica after a restart), is_writing
     state     name (a step's number, or first, final, reverted or new), values (of snapshot.py, each after its host's name)
     result    name, holds: a final check
@@ -73,6 +73,35 @@ def refusal_changes_nothing(history):
         before, after = known.get(str(step["number"] - 1)), known.get(str(step["number"]))
         if is_edit(step) and step["exit"] != 0 and before and after:
             yield from (f"{step['step']}: {text}" for text in differences(before, after))
+
+
+def changed_objects(before, after):
+    """The keys of the dynamic configuration that differ, and the new databases and logins, each by its last word."""
+    for name in before.keys() | after.keys():
+        if name.startswith("cluster dynamic ") and before.get(name) != after.get(name):
+            slot = re.match(r"cluster dynamic \.slots\.(\w+)", name)
+            yield slot[1] if slot else re.sub(r"cluster dynamic \.(postgresql\.)?(parameters\.)?", "", name)
+        elif name not in before and name.startswith("cluster database "):
+            yield name.split()[-1]
+        elif name not in before and name.startswith("cluster role ") and after[name].split()[1] == "t":
+            yield name.split()[-1]
+
+
+def previews_what_differs(history):
+    known = states(history)
+    for step in history["step"]:
+        before, after = known.get(str(step["number"] - 1)), known.get(str(step["number"]))
+        if not (is_edit(step) and step["exit"] == 0 and before and after and step.get("changes") is not None):
+            continue
+        preview, changed = "\n".join(step["changes"]), set(changed_objects(before, after))
+        named = set(re.findall(r"\w+(?:\.\w+)*|\w+", preview)) | set(re.findall(r"\w+", preview))
+        yield from (f"{step['step']}: the preview omits {name}" for name in sorted(changed - named))
+        for name in re.findall(r"(?m)^(?:Set|Change) ([a-z_.]+)(?: to | from |$)", preview):
+            if name not in changed and not name.startswith("slots."):
+                yield f"{step['step']}: the preview names {name}, which is unchanged"
+        for name in re.findall(r"(?m)^Create (?:database|role) (\w+)", preview):
+            if name not in changed:
+                yield f"{step['step']}: the preview creates {name}, which is not new"
 
 
 def ends_in_a_known_way(history):
@@ -185,6 +214,7 @@ def final_checks_hold(history):
 
 RULES = [
     refusal_changes_nothing,
+    previews_what_differs,
     ends_in_a_known_way,
     converges,
     members_run,

@@ -69,13 +69,14 @@ begin_step() {
     error_code=$(json 'j.get("error", {}).get("code", "")' <"$results/$number.json" 2>/dev/null || true)
 }
 end_step() {
-    local plan_exit=0 member runs=() end
+    local plan_exit=0 member runs=() end previewed
+    previewed=$({ json 'json.dumps(j["summary"]["changes"])' <"$results/$number.preview"; } 2>/dev/null || echo null)
     follow_endpoint
     [[ $exit_code != 0 || $step == restart ]] || ctl plan --check >"$results/$number.plan" 2>&1 || plan_exit=$?
     writes=$(truth within 45 is_writing) end=$EPOCHREALTIME
     for member in "${members[@]}"; do ! within 45 ask "$member" 'select 1' >/dev/null || runs+=("\"$member\""); done
     record step "\"number\": $number, \"step\": $(quoted "$step"), \"start\": $start, \"end\": $end, \"exit\": $exit_code, \"code\": \"$error_code\",
-\"downtime\": $downtime, \"plan_exit\": $plan_exit, \"is_writing\": $writes, \"runs\": [$(IFS=, && echo "${runs[*]}")]"
+\"downtime\": $downtime, \"changes\": $previewed, \"plan_exit\": $plan_exit, \"is_writing\": $writes, \"runs\": [$(IFS=, && echo "${runs[*]}")]"
     record_state "$number"
     say "$number: ${step:0:150}: ${error_code:-done}$([[ $downtime == '[]' || $downtime == '["None'* ]] || echo ', with downtime')$($writes || echo ', and writes have stopped')"
 }

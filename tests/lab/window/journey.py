@@ -82,7 +82,7 @@ class Journey:
 
     def test_bucket(self):
         p = self.person
-        p.press("Next: Backups")
+        p.press("Next: Backup storage")
         p.choose("Repository", "Other S3-compatible storage")
         p.write("Bucket", self.s3["bucket"])
         p.write("Endpoint", self.s3["endpoint"])
@@ -103,7 +103,7 @@ class Journey:
 
     def choose_backup_host(self):
         p = self.person
-        p.press("Next: Backups")
+        p.press("Next: Backup storage")
         p.choose("Repository", "A backup host")
         p.find(CHOICE, "lb1")
         p.find(CHOICE, "Format /dev/", exact=False)

@@ -31,7 +31,7 @@ def add(person, picture, cluster, peer, reopen):
     picture("hosts")
     person.press("Next: Disks")
     person.press("Use for data")
-    person.press("Next: Backups")
+    person.press("Next: Backup storage")
     person.await_text("Test credentials", 10)
     picture("backups")
     person.press("Next: Review")

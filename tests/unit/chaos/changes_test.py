@@ -45,6 +45,10 @@ CHANGED = [state("0", pg1_setting_x="1"), state("1", pg1_setting_x="2")]
     [
         ("", [step(), *CHANGED]),
         ("refusal_changes_nothing", [step(exit=4), *CHANGED]),
+        ("", [step(changes=["Set ttl to 40"]), state("0", x=""), state("1", **{"cluster dynamic .ttl": "40"})]),
+        ("previews_what_differs", [step(changes=[]), state("0", x=""), state("1", **{"cluster dynamic .ttl": "40"})]),
+        ("previews_what_differs", [step(changes=["Set ttl to 40"]), *CHANGED]),
+        ("previews_what_differs", [step(changes=["Create database shop"]), *CHANGED]),
         ("ends_in_a_known_way", [step(exit=1, code="timeout")]),
         ("converges", [step(plan_exit=6)]),
         ("members_run", [step(runs=["pg1", "pg2"])]),

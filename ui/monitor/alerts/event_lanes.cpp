@@ -189,7 +189,7 @@ void EventLanes::paintBlock(QPainter &painter, const ClusterEvent &event, bool c
     painter.setBrush(tokens.of(tone).soft);
     painter.drawRoundedRect(block.adjusted(0.5, 0.5, -0.5, -0.5), 2, 2);
     const bool isInside = block.width() >= 40;
-    if (!isInside && room <= 40)
+    if (!isInside && (room <= 40 || isGood)) // beside a restorable period is one that is not
         return;
     const QRect label =
         (isInside ? block.adjusted(6, 0, -4, 0) : QRectF(block.right() + 4, block.top(), room - 8, block.height()))

@@ -1,6 +1,7 @@
 #include "ui/monitor/operations/candidate_table.h"
 
 #include "ui/monitor/column_text.h"
+#include "ui/theme/fonts.h"
 #include "ui/widgets/cell_delegate.h"
 #include "ui/widgets/screen_room.h"
 
@@ -15,12 +16,11 @@ namespace howdah::ui {
 namespace {
 
 constexpr int mark = 15;
-constexpr int memberRowHeight = 32;
 
 /// A quarter of the screen at most: what the choice means stands below the table, and must be seen with it.
 int shownRows(const QWidget &table)
 {
-    return std::clamp(screenRoom(table).height() / 4 / memberRowHeight, 3, 6);
+    return std::clamp(screenRoom(table).height() / 4 / howdah::ui::rowHeight(), 3, 6);
 }
 constexpr int widest = 940; ///< fits into the smallest window
 constexpr int room = 24;    ///< of the mark, before the text
@@ -56,7 +56,7 @@ public:
         QSize size = CellDelegate::sizeHint(option, index);
         if (index.column() == CandidateModel::Name)
             size.rwidth() += room;
-        return {size.width(), std::max(memberRowHeight, size.height())};
+        return {size.width(), std::max(howdah::ui::rowHeight(), size.height())};
     }
 };
 
@@ -74,7 +74,6 @@ CandidateTable::CandidateTable(CandidateModel &model, QWidget *parent) : QTableV
     setTextElideMode(Qt::ElideMiddle);
     verticalHeader()->setSectionResizeMode(QHeaderView::Fixed);
     verticalHeader()->hide();
-    verticalHeader()->setDefaultSectionSize(memberRowHeight);
     horizontalHeader()->setHighlightSections(false);
     horizontalHeader()->setStretchLastSection(true);
     setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -120,7 +119,7 @@ void CandidateTable::showEvent(QShowEvent *event)
 QSize CandidateTable::sizeHint() const
 {
     const int rows = std::clamp(model_.rowCount(), 1, shownRows(*this));
-    return {640, horizontalHeader()->sizeHint().height() + rows * memberRowHeight + 2 * frameWidth() + 4};
+    return {640, horizontalHeader()->sizeHint().height() + rows * howdah::ui::rowHeight() + 2 * frameWidth() + 4};
 }
 
 void CandidateTable::currentChanged(const QModelIndex &current, const QModelIndex &previous)

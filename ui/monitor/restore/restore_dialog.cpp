@@ -44,7 +44,7 @@ QString spaceNeededText(const RestoreCost &cost)
     });
     if (tightest == cost.space.end())
         return RestoreDialog::tr("None");
-    return RestoreDialog::tr("%1 on %2 (%3), which has the least to spare: %4 free")
+    return RestoreDialog::tr("%1 of the %4 that are free on %2 (%3); no other member is left with less")
         .arg(sizeText(tightest->needed), tightest->member, tightest->mountPoint, sizeText(tightest->available));
 }
 

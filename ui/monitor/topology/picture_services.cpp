@@ -47,6 +47,8 @@ QStringList PortView::up() const
 
 QString primaryWords(const BalancerView &balancer, const QString &leader)
 {
+    if (balancer.state != State::Ok && !balancer.primary.known)
+        return Words::tr("routing unknown");
     if (!balancer.primary.known)
         return leader.isEmpty() ? Words::tr("no leader") : Words::tr("routes to %1").arg(leader);
     const QStringList up = balancer.primary.up();
@@ -57,6 +59,8 @@ QString primaryWords(const BalancerView &balancer, const QString &leader)
 
 QString replicaWords(const BalancerView &balancer)
 {
+    if (balancer.state != State::Ok && !balancer.replica.known)
+        return Words::tr("routing unknown");
     if (balancer.replica.usesFallback)
         return Words::tr("falls back to the leader, %1").arg(sessionsText(balancer.replica));
     const QString serving = Words::tr("%1 of %2 replicas").arg(balancer.replicasServing).arg(balancer.replicas);

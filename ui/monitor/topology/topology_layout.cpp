@@ -64,7 +64,10 @@ TopologyPlaces placesFor(const ClusterPicture &picture, const QSize &room, const
         if (member.name != places.onTop)
             places.below << member.name;
     }
-    places.compact = static_cast<int>(picture.members.size()) > mostCards;
+    const int members = static_cast<int>(picture.members.size());
+    const int column = room.height() - 2 * margin;
+    const bool isTooLow = members * (memberHeightFor(members, column, heights) + leastGap) - leastGap > column;
+    places.compact = members > mostCards || (members > 3 && isTooLow);
     const bool balanced = !picture.balancers.empty();
     const int poolers = balanced && !picture.balancers.front().poolers.empty() ? poolerColumnWidth : 0;
     const int balancerWidth = haproxyWidth + poolers;
@@ -80,8 +83,10 @@ TopologyPlaces placesFor(const ClusterPicture &picture, const QSize &room, const
     places.readLine = membersAt - 2 * farGap / 3;
     places.trunk = membersAt + memberWidth + 34;
     const int count = static_cast<int>(places.below.size());
-    const int column = room.height() - 2 * margin;
-    const int memberHeight = places.compact ? heights.member : memberHeightFor(count + 1, column, heights);
+    const int belowLeader = 22 + 20 + (count + 1) / 2 * (heights.compact + 8) - 8;
+    const int memberHeight =
+        places.compact ? memberHeightFor(1, members > mostCards ? heights.member : column - belowLeader, heights)
+                       : memberHeightFor(count + 1, column, heights);
     places.leader = QRect(membersAt, margin, memberWidth, memberHeight);
 
     int bottom = places.leader.bottom() + 1;

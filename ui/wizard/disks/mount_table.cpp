@@ -14,7 +14,7 @@ namespace howdah::ui {
 
 namespace {
 
-constexpr int rowHeight = 44;
+constexpr int mountRowHeight = 44;
 constexpr int mostRows = 3; // more of them scroll
 
 void prepare(QTableView *table, MountModel *model, Workspace &workspace)
@@ -35,7 +35,7 @@ void prepare(QTableView *table, MountModel *model, Workspace &workspace)
             table->edit(index);
     });
     table->verticalHeader()->hide();
-    table->verticalHeader()->setDefaultSectionSize(rowHeight);
+    table->verticalHeader()->setDefaultSectionSize(mountRowHeight);
     QHeaderView *header = table->horizontalHeader();
     header->setDefaultAlignment(Qt::AlignLeft | Qt::AlignVCenter);
     header->setHighlightSections(false);
@@ -99,8 +99,8 @@ void MountTable::fit()
     const int rows = std::clamp(model_->rowCount(), 1, mostRows);
     const int bar =
         hosts_->horizontalScrollBar()->maximum() > 0 ? hosts_->horizontalScrollBar()->sizeHint().height() : 0;
-    points_->setFixedHeight(28 + rows * rowHeight);
-    hosts_->setFixedHeight(28 + rows * rowHeight + bar);
+    points_->setFixedHeight(28 + rows * mountRowHeight);
+    hosts_->setFixedHeight(28 + rows * mountRowHeight + bar);
 }
 
 } // namespace howdah::ui

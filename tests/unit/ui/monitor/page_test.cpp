@@ -167,7 +167,7 @@ TEST_F(Monitor, WithoutALeaderFailoverIsOfferedAndSwitchoverIsNot)
     EXPECT_FALSE(page_.actions().backUp->isEnabled());
 }
 
-TEST_F(Monitor, ItSaysTheWorstForTheModeBar)
+TEST_F(Monitor, ItSaysTheWorstForTheProjectBar)
 {
     QSignalSpy spy(&page_, &ui::MonitorPage::stateChanged);
     show();

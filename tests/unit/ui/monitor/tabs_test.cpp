@@ -15,7 +15,6 @@
 #include <QDialog>
 #include <QPointer>
 #include <QSignalSpy>
-#include <QTabBar>
 
 #include <atomic>
 
@@ -27,20 +26,14 @@ using ui::MonitorTabs;
 TEST_F(Monitor, EveryTabIsVisibleAndKeepsTheHealthBanner)
 {
     show();
-    auto *bar = page_.findChild<QTabBar *>();
-    const QPoint place = bar->mapTo(&page_, QPoint());
-    QStringList titles;
     QStringList topics;
-    for (int tab = 0; tab < bar->count(); ++tab) {
-        QTest::mouseClick(bar, Qt::LeftButton, {}, bar->tabRect(tab).center());
+    for (int tab = 0; tab <= MonitorTabs::Logs; ++tab) {
+        page_.showTab(static_cast<MonitorTabs::Tab>(tab));
         settle();
-        titles << bar->tabText(tab);
         topics << page_.findChild<MonitorTabs *>()->property("helpTopic").toString();
         EXPECT_TRUE(page_.findChild<ui::MonitorBanner *>()->isVisible());
         EXPECT_EQ(page_.findChild<ui::TopologyView *>()->isVisible(), tab == MonitorTabs::Overview);
-        EXPECT_EQ(bar->mapTo(&page_, QPoint()), place);
     }
-    EXPECT_EQ(titles.join(' '), "Overview Events Charts Activity Logs");
     EXPECT_EQ(topics.join(' '), "monitor.md monitor.md#events monitor.md#charts monitor.md#activity monitor.md#logs");
 }
 

@@ -10,7 +10,7 @@
 #include "ui/monitor/monitor_page.h"
 #include "ui/widgets/text.h"
 #include "ui/window/main_window.h"
-#include "ui/window/mode_bar.h"
+#include "ui/window/project_bar.h"
 #include "ui/window/status_line.h"
 #include "ui/wizard/review/review_page.h"
 
@@ -46,7 +46,7 @@ protected:
     [[nodiscard]] std::string modeBar() const
     {
         QString text;
-        for (const auto *label : window_.findChild<ui::ModeBar *>()->findChildren<ui::ElidedLabel *>())
+        for (const auto *label : window_.findChild<ui::ProjectBar *>()->findChildren<ui::ElidedLabel *>())
             text += label->text();
         return text.toStdString();
     }

@@ -10,15 +10,16 @@
 #include "ui/monitor/monitor_page.h"
 #include "ui/monitor/operations/operation_run.h"
 #include "ui/monitor/operations/reinitialize_dialog.h"
+#include "ui/monitor/topology/member_card.h"
 #include "ui/pages/apply_dialog.h"
 #include "ui/pages/parameters/parameters_page.h"
 #include "ui/run/operations_panel.h"
 #include "ui/start/start_page.h"
 #include "ui/widgets/forms/form.h"
 #include "ui/window/changes_bar.h"
-#include "ui/window/mode_bar.h"
 #include "ui/window/notice_area.h"
 #include "ui/window/production_mark.h"
+#include "ui/window/project_bar.h"
 #include "ui/wizard/review/review_page.h"
 #include "ui/wizard/setup_view.h"
 
@@ -27,7 +28,6 @@
 #include <QPushButton>
 #include <QSignalSpy>
 #include <QStatusBar>
-#include <QTabBar>
 #include <QToolButton>
 #include <QUndoStack>
 
@@ -102,6 +102,32 @@ TEST_F(DailyWork, TheStatusBarLeadsToARunningOperation)
     EXPECT_TRUE(window_.findChild<ui::OperationsPanel *>()->isVisible());
     run->release.set_value();
     EXPECT_TRUE(waitUntil([&] { return work->isHidden(); }));
+}
+
+TEST_F(DailyWork, FiveMembersAreVisibleBesideANoticeAndARun)
+{
+    Project project = sampleProject();
+    for (const QChar number : {u'4', u'5'}) {
+        Host &added = project.hosts.emplace_back();
+        added.name = QStringLiteral("pg") + number;
+        added.address = QStringLiteral("10.0.0.4") + number;
+        added.roles = {Role::Postgres};
+    }
+    workspace().document.edit("Add replicas", {}, [&](Project &edited) { edited = project; });
+    window_.resize(1366, 768);
+    window_.show();
+    window_.findChild<ui::NoticeArea *>()->showError({ErrorKind::Io, "could not save the project", {}, {}});
+    const auto run = startRun();
+    Q_EMIT workspace().operations.showRequested(workspace().operations.runs().back().get());
+    LiveSample(project).showIn(workspace());
+    settle();
+    int whole = 0;
+    for (const auto *card : window_.findChildren<ui::MemberCard *>())
+        whole += card->isVisible() && card->visibleRegion().boundingRect() == card->rect() ? 1 : 0;
+    EXPECT_EQ(whole, 5);
+    if (const QString folder = qEnvironmentVariable("HOWDAH_SCENES_DIR"); !folder.isEmpty())
+        window_.grab().save(folder + "/five-members.png");
+    run->release.set_value();
 }
 
 TEST_F(DailyWork, ASuccessClosesThePanelAndAFailureStays)
@@ -306,15 +332,12 @@ TEST_F(DailyWork, AProblemInTheFooterAndInReviewLeadsToItsField)
 TEST_F(DailyWork, TheSwitcherReplacesTheProjectOfTheWindow)
 {
     const QString other = otherProject();
-    const auto *bar = window_.findChild<ui::ModeBar *>();
-    settle();
-    const int tabsAt = bar->findChild<QTabBar *>()->x();
+    const auto *bar = window_.findChild<ui::ProjectBar *>();
     Q_EMIT bar->switcher()->aboutToShow();
     bar->switcher()->actions().first()->trigger();
     ASSERT_TRUE(waitUntil([&] { return workspace().document.path() == other; }));
     settle();
     EXPECT_TRUE(workspace().monitor.facts().isEmpty());
-    EXPECT_EQ(bar->findChild<QTabBar *>()->x(), tabsAt);
 }
 
 TEST_F(DailyWork, ARunKeepsItsWindowWhenTheUserSwitches)

@@ -5,7 +5,7 @@
 #include "ui/start/start_page.h"
 #include "ui/widgets/text.h"
 #include "ui/window/main_window.h"
-#include "ui/window/mode_bar.h"
+#include "ui/window/project_bar.h"
 #include "ui/wizard/step_rail.h"
 
 #include <gmock/gmock.h>
@@ -29,7 +29,7 @@ TEST(Header, AndTheRailKeepInSetUpWhatMonitorFoundWrong)
         sample.showIn(window.workspace());
         window.goTo(ui::Step::Hosts);
         QString header;
-        for (const auto *label : window.findChild<ui::ModeBar *>()->findChildren<ui::ElidedLabel *>())
+        for (const auto *label : window.findChild<ui::ProjectBar *>()->findChildren<ui::ElidedLabel *>())
             header += label->text() + '\n';
         EXPECT_EQ(header.contains(words), isFault) << header.toStdString();
         const QModelIndex deploy =

@@ -11,8 +11,8 @@
 #include <QAbstractItemView>
 #include <QCompleter>
 #include <QFocusEvent>
+#include <QPushButton>
 #include <QStringListModel>
-#include <QTabBar>
 #include <QTest>
 
 #include <algorithm>
@@ -68,16 +68,33 @@ TEST_F(MenusTest, TheLocatorFindsTasksByTheirUsualNames)
 TEST_F(MenusTest, EveryModeHasAShortcut)
 {
     window_.begin(sampleProject());
-    const auto *modes = window_.findChild<QTabBar *>();
-    ASSERT_EQ(modes->count(), 5);
+    using enum ui::Place;
+    const std::array places{SetUp, Overview, Backups, Databases, Parameters};
     for (int i : {4, 3, 2, 1, 0}) {
         const QList<QAction *> all = window_.actions();
         const auto entry =
             std::ranges::find(all, QKeySequence(Qt::CTRL | static_cast<Qt::Key>(Qt::Key_1 + i)), &QAction::shortcut);
-        ASSERT_NE(entry, all.end()) << modes->tabText(i).toStdString();
+        ASSERT_NE(entry, all.end()) << i;
         (*entry)->trigger();
-        EXPECT_EQ(modes->currentIndex(), i);
+        EXPECT_EQ(window_.findChild<ui::Sidebar *>()->current(), places.at(static_cast<std::size_t>(i)));
     }
+}
+
+TEST_F(MenusTest, TheSidebarLeadsToEveryPageAndHasNoNameTwice)
+{
+    window_.begin(sampleProject());
+    const auto *sidebar = window_.findChild<ui::Sidebar *>();
+    QStringList names;
+    std::set<std::optional<ui::Place>> reached;
+    for (QPushButton *row : sidebar->findChildren<QPushButton *>()) {
+        row->click();
+        names << row->accessibleName();
+        reached.insert(sidebar->current());
+    }
+    EXPECT_EQ(reached.size(), 10U);
+    for (const ui::Step step : ui::wizardSteps)
+        names << ui::title(step);
+    EXPECT_EQ(names.removeDuplicates(), 0);
 }
 
 TEST_F(MenusTest, WithoutAProjectThereIsNoClusterToOperate)

@@ -70,7 +70,6 @@ ReachCard::ReachCard(Workspace &workspace, QWidget *parent)
     view_->setVerticalHeader(down_);
     across_->setSectionResizeMode(QHeaderView::Stretch);
     across_->setMinimumSectionSize(narrowCell);
-    down_->setDefaultSectionSize(std::max(28, fontMetrics().height() + 8));
     down_->setSectionResizeMode(QHeaderView::Fixed);
     corner_ = mutedLabel(tr("from ↓   to →"));
     corner_->setParent(view_);

@@ -266,9 +266,9 @@ TEST_F(Picture, AgesTurnAmberAndThenUnknown)
 {
     workspace_->monitor.replay(project_, sample_.samples());
     const MonitoredHost host = workspace_->monitor.host("pg1");
-    EXPECT_EQ(ageOf(host, sample_.when + 9000).state, State::Ok);
-    EXPECT_EQ(ageOf(host, sample_.when + 20'000).state, State::Warning);
-    EXPECT_EQ(ageOf(host, sample_.when + 60'000).state, State::Unknown);
+    EXPECT_EQ(ui::ageOf(host, sample_.when + 9000).state, State::Ok);
+    EXPECT_EQ(ui::ageOf(host, sample_.when + 20'000).state, State::Warning);
+    EXPECT_EQ(ui::ageOf(host, sample_.when + 60'000).state, State::Unknown);
 }
 
 TEST_F(Picture, AnOldSampleIsNotGreen)

@@ -2,10 +2,9 @@
 
 #include "ui/widgets/state.h"
 
-#include <QToolBar>
+#include <QWidget>
 
 class QMenu;
-class QTabBar;
 class QToolButton;
 
 namespace howdah::ui {
@@ -13,39 +12,31 @@ namespace howdah::ui {
 class ElidedLabel;
 class StateIcon;
 
-/// The line below the menus: the project, which is also the switcher between clusters; the modes; the cluster's state; the locator.
-class ModeBar final : public QToolBar {
+/// Beside the menus: the cluster's state and name, which is also the switcher between clusters; the locator; read-only mode.
+class ProjectBar final : public QWidget {
     Q_OBJECT
 
 public:
-    explicit ModeBar(QWidget *locator, QWidget *parent = nullptr);
+    explicit ProjectBar(QWidget *locator, QWidget *parent = nullptr);
 
-    int addMode(const QString &title, const QIcon &icon);
-    void setModeVisible(int index, bool isVisible);
-    /// Emits modeChosen(), also for the current mode.
-    void setMode(int index);
     /// Of the button with the project's name.
     [[nodiscard]] QMenu *switcher() const;
     void setProject(const QString &name, State state, const QString &words);
     void setProduction(bool isProduction);
     /// While it is on, nothing is changed on any host.
     void setReadOnly(bool readOnly);
+    /// What the menus leave of their bar.
+    [[nodiscard]] QSize sizeHint() const override;
+    [[nodiscard]] QSize minimumSizeHint() const override { return {0, sizeHint().height()}; }
 
 Q_SIGNALS:
     void readOnlyChosen(bool readOnly);
-    void modeChosen(int index);
-
-protected:
-    void resizeEvent(QResizeEvent *event) override;
 
 private:
-    void fitToWidth();
-
     StateIcon *state_;
     QToolButton *name_;
     QWidget *production_;
     ElidedLabel *words_;
-    QTabBar *tabs_;
     QToolButton *readOnly_;
 };
 
