@@ -13,7 +13,9 @@ namespace {
 const char *expressionOf(Figure figure)
 {
     switch (figure) {
-    case Figure::Transactions: return "rate(howdah_postgres_transactions_total{$node}[$rate])";
+    case Figure::Transactions: // by the collector's clock, because it runs less often than Prometheus scrapes
+        return "rate(howdah_postgres_transactions_total{$node}[$rate]) / on (host) "
+               R"((rate(howdah_collector_timestamp_seconds{$node, part="sql"}[$rate]) > 0))";
     case Figure::Sessions: return "max_over_time(howdah_postgres_connections{$node}[$peak])";
     case Figure::Wal: // Patroni reports 0 on a replica
         return R"(clamp_min(deriv((patroni_xlog_location{job="$cluster-patroni"} > 0)[$rate:$fine]), 0))";

@@ -6,9 +6,11 @@
 #include "core/cluster/alerts/alerts.h"
 #include "core/cluster/journal/host_history.h"
 #include "core/cluster/status/unhealthy_text.h"
+#include "core/facts/member/member_comparison.h"
 #include "core/plan/client_guard/client_guard.h"
 #include "core/run/journal/journal.h"
 #include "core/run/journal/journal_folder.h"
+#include "core/run/survey/deployed_project.h"
 #include "core/workflow/alerting/run_silence.h"
 #include "core/workflow/condition_gate.h"
 #include "core/workflow/site/site_view.h"
@@ -241,9 +243,14 @@ private:
         QStringList result{outcome.error ? outcome.error->what : WorkflowText::tr("done")};
         for (const QString &reduction : outcome.error ? QStringList() : workflow_.reductions(prepared))
             result << reduction.chopped(1);
+        const std::optional<ClusterRecord> before = recordIn(prepared.facts, prepared.project.cluster).record;
+        QStringList changed = before ? undeployedSettings(prepared.project, *before, {}) : QStringList();
+        changed.replaceInStrings(QStringLiteral("postgres.parameters."), QString());
         return askedHere(
             runStarted_,
-            WorkflowText::tr("%1, %2 of %3 steps").arg(title).arg(report.finished).arg(prepared.plan.steps.size()),
+            changed.isEmpty() || outcome.error
+                ? WorkflowText::tr("%1, %2 of %3 steps").arg(title).arg(report.finished).arg(prepared.plan.steps.size())
+                : QStringLiteral("%1: %2").arg(title, shortList(changed)),
             result.join(QStringLiteral(". ")));
     }
 

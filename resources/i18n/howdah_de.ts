@@ -9129,10 +9129,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Schreibzugriffe waren nach %1 wieder möglich.</translation>
     </message>
     <message>
-        <source>Back after %1.</source>
-        <translation>Nach %1 wieder in Betrieb.</translation>
-    </message>
-    <message>
         <source>About %1</source>
         <translation>Etwa %1</translation>
     </message>
@@ -9155,6 +9151,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>End: %1</source>
         <translation>Ende: %1</translation>
+    </message>
+    <message>
+        <source>The host was running again after %1.</source>
+        <translation>Der Host lief nach %1 wieder.</translation>
     </message>
 </context>
 <context>
@@ -14892,10 +14892,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Um den Slot zu behalten, führen Sie ihn unverändert in postgres.slots auf.</translation>
     </message>
     <message>
-        <source>Drop replication slots</source>
-        <translation>Replikations-Slots löschen</translation>
-    </message>
-    <message>
         <source>start pgbouncer briefly, without a TCP port</source>
         <translation>pgbouncer kurz ohne TCP-Port starten</translation>
     </message>
@@ -15582,6 +15578,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>update those clusters right after this one</source>
         <translation>aktualisieren Sie diese Cluster direkt nach diesem</translation>
+    </message>
+    <message>
+        <source>Drop replication slot %1</source>
+        <translation>Replikations-Slot %1 löschen</translation>
     </message>
 </context>
 <context>
@@ -18614,10 +18614,6 @@ alten Dienst für den Systemstart deaktivieren</translation>
         <translation>Prüfen Sie, ob sshd läuft (`systemctl status ssh` auf der Konsole des Hosts) und auf Port %1 lauscht.</translation>
     </message>
     <message>
-        <source>There is no route to %1: %2.</source>
-        <translation>Es gibt keine Route zu %1: %2.</translation>
-    </message>
-    <message>
         <source>Check that the host is up, that this computer is on the correct network or VPN, and whether a jump host is required.</source>
         <translation>Prüfen Sie, ob der Host läuft, ob dieser Computer im richtigen Netzwerk oder VPN ist und ob ein Jump-Host erforderlich ist.</translation>
     </message>
@@ -18856,6 +18852,10 @@ alten Dienst für den Systemstart deaktivieren</translation>
     <message>
         <source>Set the SSH user (ssh.user) to %1.</source>
         <translation>Setzen Sie den SSH-Benutzer (ssh.user) auf %1.</translation>
+    </message>
+    <message>
+        <source>There is no route to %1.</source>
+        <translation>Es gibt keine Route zu %1.</translation>
     </message>
 </context>
 <context>
@@ -30977,10 +30977,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Leader</translation>
     </message>
     <message>
-        <source>Members</source>
-        <translation>Mitglieder</translation>
-    </message>
-    <message>
         <source>Backups</source>
         <translation>Backups</translation>
     </message>
@@ -30995,6 +30991,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>%1, for %2</source>
         <translation>%1, Dauer %2</translation>
+    </message>
+    <message>
+        <source>Cluster</source>
+        <translation>Cluster</translation>
     </message>
 </context>
 <context>
@@ -32187,10 +32187,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Details kopieren</translation>
     </message>
     <message>
-        <source>&amp;SSH terminal</source>
-        <translation>&amp;SSH-Terminal</translation>
-    </message>
-    <message>
         <source>member</source>
         <translation>Mitglied</translation>
     </message>
@@ -32257,6 +32253,14 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>Backup host</source>
         <translation>Backup-Host</translation>
+    </message>
+    <message>
+        <source>&amp;SSH</source>
+        <translation>&amp;SSH</translation>
+    </message>
+    <message>
+        <source>Open a terminal on this host</source>
+        <translation>Ein Terminal auf diesem Host öffnen</translation>
     </message>
 </context>
 <context>

@@ -32,7 +32,7 @@ MonitorTabs::MonitorTabs(Workspace &workspace, QWidget *overview, QWidget *figur
 {
     auto *head = new QWidget;
     auto *row = new QHBoxLayout(head);
-    row->setContentsMargins(16, 0, 12, 0);
+    row->setContentsMargins(12, 4, 12, 0);
     row->addWidget(figures);
     auto *protection = new ProtectionSummary(workspace);
     row->addWidget(protection, 1);

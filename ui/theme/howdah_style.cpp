@@ -365,6 +365,7 @@ QSize HowdahStyle::sizeFromContents(ContentsType type, const QStyleOption *optio
     case CT_LineEdit:
     case CT_ComboBox:
     case CT_SpinBox: wanted.setHeight(std::max(28, wanted.height())); break;
+    case CT_MenuBarItem: wanted.setHeight(std::max(32, wanted.height())); break; // as high as the project bar
     case CT_ItemViewItem: wanted.setHeight(std::max(rowHeight(), wanted.height())); break;
     case CT_HeaderSection: wanted = QSize(wanted.width() + 8, std::max(26, wanted.height())); break;
     default: break;

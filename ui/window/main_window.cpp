@@ -81,13 +81,10 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
     columns->setSpacing(0);
     auto *layout = new QVBoxLayout;
     columns->addLayout(layout, 1);
-    layout->addWidget(notices_);
     pages_ = new QVBoxLayout;
     pages_->addWidget(stack_, 1);
     layout->addLayout(pages_, 1);
-    // These are below the page, so that they do not move its controls.
-    layout->addWidget(notices_->lowerArea());
-    layout->addWidget(changes_);
+    layout->addWidget(notices_);
     setCentralWidget(central);
     auto *vault = new VaultCard(workspace_->vault);
     notices_->addCard(vault);
@@ -103,7 +100,7 @@ MainWindow::MainWindow(Access access, RecentProjects &recent, QWidget *parent)
             vault->setFocus();
     });
     notices_->addCard(questions_);
-    markPane(changes_);
+    notices_->addCard(changes_);
     markPane(projectBar_);
     markPane(notices_);
 

@@ -10,9 +10,8 @@
 namespace howdah::ui {
 
 NoticeArea::NoticeArea(const ProjectDocument &document, QWidget *parent)
-    : QWidget(parent), document_(document), layout_(new QVBoxLayout(this)), lower_(new QWidget(this))
+    : QWidget(parent), document_(document), layout_(new QVBoxLayout(this))
 {
-    (new QVBoxLayout(lower_))->setContentsMargins(0, 0, 0, 0);
     layout_->setContentsMargins(0, 0, 0, 0);
     layout_->setSpacing(0);
     setSizePolicy(QSizePolicy::Preferred, QSizePolicy::Maximum);
@@ -27,12 +26,6 @@ void NoticeArea::addPassing(QWidget *card)
 {
     passing_ << card;
     addCard(card);
-}
-
-void NoticeArea::addResult(QWidget *card)
-{
-    passing_ << card;
-    lower_->layout()->addWidget(card);
 }
 
 QWidget *NoticeArea::showError(const Error &error)

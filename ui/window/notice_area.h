@@ -11,7 +11,7 @@ namespace howdah::ui {
 
 class ProjectDocument;
 
-/// Cards at the top of the window, above whatever it shows: what went wrong, what a person has to decide about the project's file.
+/// The errors, questions and results of the window. They are below the page, so that they do not move its controls.
 /// No letter is free on every page, so their buttons have no Alt keys.
 class NoticeArea final : public QWidget {
     Q_OBJECT
@@ -21,10 +21,7 @@ public:
 
     void addCard(
         QWidget *card); ///< takes it; stays as long as the window does, and shows itself when it wants something
-    void addPassing(QWidget *card); ///< takes it; goes with clear()
-    /// The same for a card that appears by itself. It is shown in lowerArea(), which the window places below the page.
-    void addResult(QWidget *card);
-    [[nodiscard]] QWidget *lowerArea() const { return lower_; }
+    void addPassing(QWidget *card);         ///< takes it; goes with clear()
     QWidget *showError(const Error &error); ///< the card: it is the area's
     /// The passing ones: another project is shown.
     void clear();
@@ -32,7 +29,6 @@ public:
 private:
     const ProjectDocument &document_;
     QVBoxLayout *layout_;
-    QWidget *lower_;
     QList<QPointer<QWidget>> passing_;
 };
 

@@ -49,7 +49,7 @@ Sidebar::Sidebar(StepRail *steps) : steps_(steps), setUp_(new QWidget), column_(
     pages->addSpacing(8);
     addRow(*pages, Place::Backups, tr("Backups"), "backup");
     addRow(*pages, Place::Databases, title(Step::Databases), "server-database");
-    addRow(*pages, Place::Tables, tr("Table health"), "task-complete");
+    addRow(*pages, Place::Tables, tr("Table health"), "edit-clear-history");
     addRow(*pages, Place::Parameters, title(Step::Parameters), "configure");
     auto *wizard = new QVBoxLayout(setUp_);
     addRow(*wizard, Place::SetUp, tr("Set up"));

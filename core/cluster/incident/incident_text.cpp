@@ -74,7 +74,7 @@ QString outcomeSentence(const Incident &incident)
     if (isPromotion)
         return IncidentWords::tr("%1 became the leader after an outage of %2.").arg(incident.newLeader, duration);
     return (incident.kind == Incident::Kind::Outage ? IncidentWords::tr("Writes resumed after %1.")
-                                                    : IncidentWords::tr("Back after %1."))
+                                                    : IncidentWords::tr("The host was running again after %1."))
         .arg(duration);
 }
 

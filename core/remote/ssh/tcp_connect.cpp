@@ -108,8 +108,7 @@ tl::unexpected<Error> cannotConnect(const Endpoint &endpoint, int error, const P
     case ETIMEDOUT: return noAnswer(endpoint, patience.limit());
     case EHOSTUNREACH:
     case ENETUNREACH:
-        return fail(ErrorKind::Connect,
-                    RemoteText::tr("There is no route to %1: %2.").arg(endpoint.text(), qt_error_string(error)),
+        return fail(ErrorKind::Connect, RemoteText::tr("There is no route to %1.").arg(endpoint.text()),
                     RemoteText::tr("Check that the host is up, that this computer is on the correct network or VPN, "
                                    "and whether a jump host is required."));
     default:

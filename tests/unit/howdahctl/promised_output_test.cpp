@@ -278,7 +278,7 @@ TEST_F(PromisedOutput, OfTheRevisionsNeedsOnlySsh)
     expectPromised("revisions.txt", {history});
     EXPECT_EQ(history["revisions"][1]["changes"][1]["before"], "4MB");
     for (const QStringList &command : {QStringList{"history"}, QStringList{"history", "--revisions"}})
-        EXPECT_TRUE(run(command).out.contains("statement_timeout: default → 5 ms"));
+        EXPECT_TRUE(run(command).out.contains("statement_timeout: not set → 5 ms"));
 }
 
 TEST_F(PromisedOutput, OfARevertChangesTheFileOnlyAfterConsent)

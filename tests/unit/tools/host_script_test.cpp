@@ -93,7 +93,9 @@ TEST_F(Tools, a_read_only_session_has_time_limits_and_ignores_a_service)
         run("psql_read_only.sh", "PGSERVICE=other; psql_read_only_session /run 5433 7 jit=off\n"
                                  "echo \"$PGHOST $PGPORT $PGCONNECT_TIMEOUT ${PGSERVICE-unset} $PGOPTIONS\"");
     EXPECT_TRUE(shown.starts_with("/run 5433 7 unset ")) << shown;
-    EXPECT_TRUE(shown.ends_with(" -c statement_timeout=7s -c default_transaction_read_only=on -c jit=off\n")) << shown;
+    EXPECT_TRUE(shown.ends_with(
+        " -c statement_timeout=7s -c default_transaction_read_only=on -c log_min_duration_statement=-1 -c jit=off\n"))
+        << shown;
 }
 
 TEST_F(Tools, the_psql_of_a_vendor_is_preferred)

@@ -18,7 +18,7 @@ QString laneTitle(EventLane lane)
 {
     switch (lane) {
     case EventLane::Leader: return EventWords::tr("Leader");
-    case EventLane::Members: return EventWords::tr("Members");
+    case EventLane::Members: return EventWords::tr("Cluster");
     case EventLane::Backups: return EventWords::tr("Backups");
     case EventLane::Restorable: return EventWords::tr("Restorable");
     case EventLane::Watched: break;

@@ -158,6 +158,7 @@ void BackupView::refresh()
     std::erase_if(events,
                   [](const ClusterEvent &event) { return event.isLandmark || event.lane == EventLane::Members; });
     std::ranges::copy(monitor.landmarks(begin, end), std::back_inserter(events));
+    std::ranges::stable_sort(events, {}, &ClusterEvent::from); // a label ends where the next event begins
     const std::vector<ClusterEvent> stretches =
         restorableStretches(restorable(monitor.status(), monitor.facts()), leftBranchesOf(monitor));
     events.insert(events.end(), stretches.begin(), stretches.end());

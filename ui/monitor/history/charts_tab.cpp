@@ -182,15 +182,17 @@ void ChartsTab::read()
 /// In a thread of its own, so that a monitor host that is down does not delay this computer's readings.
 void ChartsTab::fetch(const ChartFrame &frame)
 {
-    const bool isCurrent = stored_ && storedStep_ == frame.step && storedUntil_ / frame.step == frame.to / frame.step;
-    const bool hasJustFailed = !stored_ && storedStep_ == frame.step && frame.to - storedUntil_ < 60;
-    if (!project_.monitoring.prometheus || fetching_.isRunning() || isCurrent || hasJustFailed)
-        return;
     QStringList mounts;
     for (const Host *member : project_.withRole(Role::Postgres)) {
         for (const Mount &mount : dataMounts(project_, monitor_.facts().value(member->name)))
             mounts << mount.target;
     }
+    const bool isCurrent = stored_ && storedStep_ == frame.step && storedUntil_ / frame.step == frame.to / frame.step
+                           && storedMounts_ == mounts;
+    const bool hasJustFailed = !stored_ && storedStep_ == frame.step && frame.to - storedUntil_ < 60;
+    if (!project_.monitoring.prometheus || fetching_.isRunning() || isCurrent || hasJustFailed)
+        return;
+    storedMounts_ = mounts;
     fetching_.start(
         [this, mounts, frame](const std::stop_token &stop) {
             return storedReadings(prometheus_, project_, mounts, frame.from, frame.to, frame.step, stop);

@@ -55,6 +55,7 @@ private:
     Found found_;
     Result<MemberReadings> stored_;
     qint64 storedStep_ = 0;
+    QStringList storedMounts_; ///< empty until a member has answered
     qint64 storedUntil_ = 0;
     QTimer again_;
     Background fetching_;

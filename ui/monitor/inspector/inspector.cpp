@@ -159,7 +159,7 @@ Inspector::Inspector(QWidget *parent)
       copies_(textLabel()),
       versions_(new FactGrid),
       logs_(new QPushButton(icon(QStringLiteral("view-list-details")), tr("&Logs"))),
-      terminal_(new QPushButton(icon(QStringLiteral("dialog-scripts")), tr("&SSH terminal"))),
+      terminal_(new QPushButton(icon(QStringLiteral("dialog-scripts")), tr("&SSH"))),
       files_(new QPushButton(icon(QStringLiteral("document-open")), tr("F&iles"))),
       copy_(new QPushButton(icon(QStringLiteral("edit-copy")), QString()))
 {
@@ -254,6 +254,7 @@ Inspector::Inspector(QWidget *parent)
     foot->addStretch(1);
     layout->addLayout(foot);
 
+    terminal_->setToolTip(tr("Open a terminal on this host"));
     files_->setToolTip(tr("Show the configuration files on this host"));
     copy_->setToolTip(tr("Copy details"));
     copy_->setAccessibleName(tr("Copy details"));

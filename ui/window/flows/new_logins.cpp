@@ -68,7 +68,7 @@ void announceNewLogins(Workspace &workspace, NoticeArea &notices)
                      });
     QObject::connect(card->addButton(ConnectionDialog::tr("Close")), &QPushButton::clicked, card,
                      &QObject::deleteLater);
-    notices.addResult(card);
+    notices.addPassing(card);
 }
 
 } // namespace howdah::ui

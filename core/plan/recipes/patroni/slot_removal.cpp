@@ -119,7 +119,7 @@ void planSlotRemoval(const PlanContext &context, PlanBuilder &plan)
     const std::vector<const Host *> members = slotHolders(context);
     for (const Host *member : members) {
         StepBuilder step(stepId(*member, "drop-slots"), context.factsOf(*member),
-                         PlanText::tr("Drop replication slots"));
+                         PlanText::tr("Drop replication slot %1").arg(list));
         step.needs(etcdIsSettled(context));
         for (const Host *other : members)
             step.needs(stepId(*other, "trial"));

@@ -5,6 +5,7 @@
 #include "core/base/task_table.h"
 #include "core/cluster/operation/operation_parts.h"
 #include "core/cluster/status/restorable.h"
+#include "core/cluster/status/restore_points.h"
 #include "core/facts/postgres/lsn.h"
 #include "core/project/repositories.h"
 #include "core/project/target/earlier_repository.h"
@@ -17,6 +18,16 @@ namespace {
 QDateTime endOfBackup(const BackupStatus &backup)
 {
     return QDateTime::fromSecsSinceEpoch(backup.stopped, Qt::UTC);
+}
+
+/// Invalid if the target is a position, or a restore point that Howdah has not created.
+QDateTime timeOfTarget(const ClusterStatus &status, const RestoreOrder &order, const BackupStatus &backup)
+{
+    if (order.target.kind != TargetKind::Name)
+        return order.target.kind == TargetKind::Backup ? endOfBackup(backup) : targetTime(order.target);
+    const std::vector<RestorePoint> points = restorePointsOf(status.withOnlyRepository(order.repository));
+    const auto point = std::ranges::find(points, order.target.value, &RestorePoint::name);
+    return point == points.end() ? QDateTime() : point->time;
 }
 
 /// The restore program makes the final choice, from the archive itself.
@@ -243,8 +254,7 @@ TargetAssessment assessTarget(const Project &project, const ClusterStatus &statu
                                  Words::tr("recover single tables or databases (--database), restore a copy "
                                            "(--only-copy), or clone the cluster with postgres.version %1")
                                      .arg(backup.version));
-    if (const QDateTime time = kind == TargetKind::Backup ? endOfBackup(backup) : targetTime(order.target);
-        time.isValid())
+    if (const QDateTime time = timeOfTarget(status, order, backup); time.isValid())
         result.lostSpan = Words::tr("covers the last %1").arg(spanText(time.secsTo(now)));
     if (const QString last = status.repository(order.repository).archivedTo; !last.isEmpty() && !result.isEarlier)
         result.found

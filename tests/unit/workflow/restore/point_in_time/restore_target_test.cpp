@@ -128,6 +128,20 @@ TEST_F(RestoreTarget, TheLossNamesTheTarget)
     EXPECT_THAT(forecast.effects.join(' ').toStdString(), HasSubstr("The transaction is not included."));
 }
 
+TEST_F(RestoreTarget, ARestorePointLosesAsMuchAsItsTime)
+{
+    const QDateTime created = now.addSecs(-3600);
+    status_.backups.back().points.push_back({"before-release", created});
+    const auto lostSpan = [&](const RecoveryTarget &target) {
+        order.target = target;
+        return assessTarget(project, status_, facts, order, now).lostSpan;
+    };
+    EXPECT_NE(lostSpan({TargetKind::Name, "before-release"}), "");
+    EXPECT_EQ(lostSpan({TargetKind::Name, "before-release"}),
+              lostSpan({TargetKind::Time, created.toString(Qt::ISODateWithMs)}));
+    EXPECT_EQ(lostSpan({TargetKind::Name, "created-by-hand"}), "");
+}
+
 TEST(RecoveryTargetText, ValidTextIsNormalized)
 {
     const auto value = [](TargetKind kind, const char *text) {
