@@ -28481,10 +28481,6 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
         <translation>Backups sind nicht verschlüsselt: Wer das Verzeichnis lesen kann, kann alle Daten lesen.</translation>
     </message>
     <message>
-        <source>Backups</source>
-        <translation>Backups</translation>
-    </message>
-    <message>
         <source>What this means</source>
         <translation>Was das bedeutet</translation>
     </message>
@@ -28610,6 +28606,10 @@ sofern kein anderer Cluster sie verwendet: %2</translation>
     <message>
         <source>The backup host has all data except about the last minute of WAL. If it is at the same site, it may be lost too.</source>
         <translation>Der Backup-Host hat alle Daten bis auf etwa die letzte Minute WAL. Steht er am selben Standort, kann er ebenfalls verloren gehen.</translation>
+    </message>
+    <message>
+        <source>Backup storage</source>
+        <translation>Backup-Speicher</translation>
     </message>
 </context>
 <context>

@@ -188,6 +188,7 @@ void takeMainPages(const QDir &folder)
     for (const Frame &frame : {Frame{"light-1366", {1366, 768}, false}, Frame{"dark-1024", {1024, 600}, true}}) {
         ui::applyTheme(frame.dark ? ui::ThemeChoice::Dark : ui::ThemeChoice::Light);
         test::visitMainPages(frame.size, [&](QWidget &window, const QString &page) {
+            window.setFocus(); // so that no control has a focus ring
             take(window, folder.filePath(QStringLiteral("%1-%2.png").arg(page, QLatin1String(frame.name))));
             if (!frame.dark)
                 std::printf("%s %d\n", qPrintable(page), static_cast<int>(test::paintedWords(window).size()));

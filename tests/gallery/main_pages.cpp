@@ -1,6 +1,6 @@
 #include "tests/gallery/main_pages.h"
 
-#include "core/project/availability/expected_failover.h"
+#include "core/project/availability/effective_patroni.h"
 #include "tests/support/ui/scene.h"
 #include "tests/unit/plan/scenarios.h"
 #include "tests/unit/ui/monitor/history_sample.h"
@@ -25,15 +25,25 @@ Project galleryProject()
 {
     Project project = sampleProject();
     project.postgres.databases = {{"app", "app", project.postgres.extensions}};
-    applyPreset(FailoverPreset::Normal, project.patroni);
+    project.patroni = {};
+    project.postgres.superuserClients = false;
     return project;
 }
 
-/// The cluster has had one leader, and archives its WAL.
+/// The cluster runs with the default settings, has had one leader, and archives its WAL.
 void calmDown(LiveSample &sample)
 {
-    for (const Host *member : sample.project.withRole(Role::Postgres))
-        sample.host(member->name).patroniHistory = QJsonArray();
+    const PatroniSettings patroni = effectivePatroni(sample.project);
+    for (const Host *member : sample.project.withRole(Role::Postgres)) {
+        HostFacts &host = sample.host(member->name);
+        host.patroniHistory = QJsonArray();
+        host.patroniConfig->insert("synchronous_mode", "quorum");
+        host.patroniConfig->insert("ttl", patroni.ttl);
+        host.patroniConfig->insert("loop_wait", patroni.loopWait);
+        host.patroniConfig->insert("retry_timeout", patroni.retryTimeout);
+        if (host.live->inRecovery)
+            sample.member(member->name).insert("role", "quorum_standby");
+    }
     sample.host("pg1").live->archivedAt = sample.when / 1000 - 14;
 }
 
@@ -62,6 +72,7 @@ void visitWizard(QSize size, const Visit &visit)
     run.runSteps(static_cast<int>(run.compared->plan.steps.size()));
     run.end(RunOutcome::Succeeded);
     window.workspace().deployment.replay(run.compared, run.events, run.proven());
+    window.workspace().setUnfinishedDeployment(false);
     window.goTo(ui::Step::Deploy);
     visit(window, "deploy");
 }
@@ -69,7 +80,6 @@ void visitWizard(QSize size, const Visit &visit)
 void visitDailyPages(QSize size, const Visit &visit)
 {
     Project project = galleryProject();
-    project.patroni.synchronousMode = SynchronousMode::On;
     project.postgres.users = {{.name = "bi", .access = {{"app", "read-only"}}}};
     ScriptedCluster cluster(project);
     calmDown(cluster.sample);

@@ -128,6 +128,8 @@ void ClusterMonitor::clear()
 
 void ClusterMonitor::receive(const HostSample &sample)
 {
+    if (project().findHost(sample.host) == nullptr)
+        return;
     take(sample);
     isPastDue_ = isPastDue_ || sample.look == Look::Repository;
     if (!watch_)

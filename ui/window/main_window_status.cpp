@@ -48,12 +48,12 @@ void MainWindow::connectWork()
     connect(&workspace_->deployment, &Deployment::finished, this, [this] {
         const StepStatus status = statusOf(Step::Deploy, *workspace_);
         const QString text = QStringLiteral("%1: %2").arg(workspace_->document.title(), status.line);
+        updateTitles(); // before Monitor takes over the project bar
         if (hasProject() && (workspace_->hasServed() || status.state == State::Ok)) {
             monitor_->start();
             workspace_->monitor.lookAgain();
         }
         status_->say(status.state, text);
-        updateTitles();
         notifier_->tell(tr("Deployment"), text, status.state == State::Problem);
     });
     connect(&workspace_->deployment, &Deployment::started, this, &MainWindow::updateTitles);

@@ -245,8 +245,8 @@ Inspector::Inspector(QWidget *parent)
     layout->addWidget(scrolled(inside), 1);
     layout->addWidget(rule());
     auto *foot = new QHBoxLayout;
-    foot->setContentsMargins(14, 8, 14, 8);
-    foot->setSpacing(8);
+    foot->setContentsMargins(8, 8, 4, 8); // the row sets the width of the inspector, also in German
+    foot->setSpacing(4);
     foot->addWidget(logs_);
     foot->addWidget(files_);
     foot->addWidget(terminal_);

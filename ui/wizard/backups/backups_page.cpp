@@ -22,7 +22,7 @@ QString field(const char *name)
 } // namespace
 
 BackupsPage::BackupsPage(Workspace &workspace, QWidget *parent)
-    : FormPage(tr("Backups"), {}, parent),
+    : FormPage(tr("Backup storage"), {}, parent),
       workspace_(workspace),
       bindings_(new FieldBindings(workspace.document, this)),
       meaning_(new MeaningCard(tr("What this means"))),

@@ -62,13 +62,13 @@ TEST_F(Forms, ANoteOfAnImportNamesAFieldAsTheWindowDoes)
 TEST_F(Forms, AHintNamesAFieldAsTheWindowDoes)
 {
     // Files, whole sections, and keys that only the project file has.
-    const QStringList asTheyAre{"backup.info",        "hosts.cfg",        "patroni.yml",
-                                "patroni.service",    "backup.s3",        "packages.repository",
-                                "patroni.watchdog",   "postgres.users",   "postgres.ldap",
-                                "postgres.listen",    "postgres.slots",   "postgres.parameters",
-                                "backup.retain_full", "security.ca_file", "security.ca_key_file",
-                                "etcd.own_service",   "backup.source",    "backup.source.target_type",
-                                "backup.second"};
+    const QStringList asTheyAre{"backup.info",        "hosts.cfg",          "patroni.yml",
+                                "patroni.service",    "backup.s3",          "packages.repository",
+                                "patroni.watchdog",   "postgres.users",     "postgres.ldap",
+                                "postgres.listen",    "postgres.slots",     "postgres.parameters",
+                                "backup.retain_full", "security.ca_file",   "security.ca_key_file",
+                                "etcd.own_service",   "backup.source",      "backup.source.target_type",
+                                "backup.second",      "backup.server_port", "postgres.parameters.work_mem"};
     QFile texts(sourcePath("/resources/i18n/howdah_de.ts"));
     ASSERT_TRUE(texts.open(QIODevice::ReadOnly));
     const QRegularExpression key(

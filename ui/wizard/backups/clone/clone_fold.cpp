@@ -43,7 +43,7 @@ void addCloneFold(FormPage &page, Workspace &workspace)
     layout->setContentsMargins(8, 0, 0, 0);
     layout->addWidget(text);
     auto *isolated = new QCheckBox(CloneDialog::tr("Keep scheduled jobs and foreign servers disabled"));
-    labelField(QStringLiteral("backup.source.isolated"), isolated->text(), BackupsPage::tr("Backups"));
+    labelField(QStringLiteral("backup.source.isolated"), isolated->text(), BackupsPage::tr("Backup storage"));
     layout->addWidget(isolated);
     layout->addLayout(buttons);
 

@@ -35,9 +35,6 @@ TEST(ChartScale, HasRoundTimesOfThisComputer)
 TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
 {
     const QDateTime now = QDateTime::currentDateTimeUtc();
-    for (const char *member : {"pg1", "pg2", "pg3"})
-        sample_.host(member).patroniHistory =
-            QJsonArray{QJsonValue(QJsonArray{6, 1, "", now.addSecs(-600).toString(Qt::ISODate), "pg1"})};
     show();
     ASSERT_TRUE(keepSampleHistory(sample_.project));
     workspace_->monitor.log().add(askedHere(now.addSecs(-600), "Restart pg2", "done"));
@@ -49,8 +46,8 @@ TEST_F(Monitor, ChartsTellFiguresGapsAndEventsAndEndWithTheirProject)
     const ui::TimeChart *disk = *std::ranges::find(all, Figure::Disk, &ui::TimeChart::figure);
     const auto ago = [&](qint64 seconds) { return disk->textAt(now.toSecsSinceEpoch() - seconds); };
     EXPECT_TRUE(ago(600).contains("pg1: 43 %\npg2: 45 %")) << ago(600).toStdString();
-    EXPECT_TRUE(ago(600).contains("▾ pg1"));
-    EXPECT_FALSE(ago(600).contains("Restart pg2"));
+    EXPECT_TRUE(ago(600).contains("▾ Restart pg2")) << ago(600).toStdString();
+    EXPECT_FALSE(ago(1300).contains("▾"));
     EXPECT_TRUE(ago(1300).contains("pg1: no data"));
     charts->findChild<QListWidget *>()->item(0)->setCheckState(Qt::Unchecked);
     EXPECT_FALSE(ago(600).contains("pg1:"));

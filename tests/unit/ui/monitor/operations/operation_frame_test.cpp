@@ -45,11 +45,12 @@ TEST(OperationFrames, HaveTheSameButtonsAndAreRedOnlyIfCommittedDataCanBeLost)
         EXPECT_EQ(buttons.at(1)->text(), "Cancel");
         EXPECT_FALSE(buttons.at(1)->isDefault());
         const auto *box = frame.findChild<ui::ImpactBox *>();
-        const bool isRed = box->isVisible() && box->isRed();
-        EXPECT_EQ(frame.actionButton()->property("tone"), isRed ? "destructive" : "primary");
-        if (isRed) {
-            red << name;
+        if (box->isVisible() && box->isRed()) { // also for a harm that loses no commits
             EXPECT_FALSE(frame.actionButton()->isEnabled()) << "the name must be typed";
+        }
+        if (frame.actionButton()->property("tone") == "destructive") {
+            red << name;
+            EXPECT_TRUE(box->isVisible() && box->isRed());
         }
         if (name == "backup") {
             EXPECT_EQ(frame.focusWidget(), frame.findChild<QComboBox *>()) << "the first input has the focus";

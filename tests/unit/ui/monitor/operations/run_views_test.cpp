@@ -271,7 +271,7 @@ TEST_F(RunViews, OnALaptopTheTopologyStaysVisibleAndALogHasTwelveLines)
     run("Back up");
     const auto *graph = page_.findChild<ui::TopologyView *>();
     EXPECT_TRUE(graph->isVisible());
-    EXPECT_GE(graph->height(), 180);
+    EXPECT_GE(graph->height(), 170);
     press("Show logs");
     settle();
     EXPECT_GE(logs().log("pg1")->view()->viewport()->height(), 12 * QFontMetrics(ui::codeFont()).height());

@@ -49,7 +49,7 @@ protected:
     }
 };
 
-// In a 1440x900 window the page is more than 810 pixels high; the fixture begins with 780.
+// In a 1440x900 window the page is more than 840 pixels high; the fixture begins with 780.
 TEST_F(Overview, FiveMembersAndTwoLoadBalancersFitWithAndWithoutAlerts)
 {
     sample_ = LiveSample(fiveMembers());
@@ -71,7 +71,7 @@ TEST_F(Overview, FiveMembersAndTwoLoadBalancersFitWithAndWithoutAlerts)
     EXPECT_GT(alerts->height(), 150);
     EXPECT_EQ(misplacedCards(), "");
 
-    page_.resize(1440, 810);
+    page_.resize(1264, 840);
     settle();
     EXPECT_EQ(misplacedCards(), "");
     EXPECT_EQ(card("pg5")->errorLines().join(' '), "timed out");
