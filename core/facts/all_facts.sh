@@ -7,6 +7,7 @@
 . core/facts/live/services.sh
 . core/facts/live/migration.sh
 . core/facts/postgres/other_servers.sh
+. core/facts/host/disks.sh
 . core/facts/host/firewalls.sh
 . core/facts/host/network.sh
 . core/facts/postgres/recovery.sh
