@@ -35,7 +35,7 @@ namespace {
 
 constexpr int roomForInspector = 1180; ///< narrower pages show it instead of the graph
 constexpr int roomForAlerts = 700;     ///< lower pages show the alerts instead of the graph
-constexpr int inspectorWidth = 300;
+constexpr int inspectorWidth = 312;
 constexpr int alertsHeight = 170;
 
 } // namespace
