@@ -15,7 +15,7 @@ listeners() {
     if have ss && listening=$("$@"); then
         frame listeners
     else
-        listening=$(cat /proc/net/tcp /proc/net/tcp6)
+        listening=$(grep -hF ' 0A ' /proc/net/tcp /proc/net/tcp6) # the shell would take minutes over all connections
         frame listeners-proc
     fi
     printf '%s\n' "$listening"
