@@ -1,4 +1,4 @@
-// What the main window reports in its title, mode bar and status bar.
+// What the main window reports in its title, project bar and status bar.
 
 #include "ui/window/main_window.h"
 

@@ -17,7 +17,7 @@ StatusLine::StatusLine(QStatusBar &bar, QAction *showWork)
     work_->setFixedHeight(text_->fontMetrics().height() + 2);
     QObject::connect(work_, &QToolButton::clicked, showWork, &QAction::trigger);
     work_->setObjectName(QStringLiteral("work"));
-    bar.setContentsMargins(12, 0, 12, 0); // in line with the mode bar's icon
+    bar.setContentsMargins(12, 0, 12, 0);
     bar.addWidget(icon_);
     icon_->hide();
     bar.addWidget(text_, 1); // the bar stays visible while it is empty, so that the buttons above it do not move
