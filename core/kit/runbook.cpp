@@ -79,7 +79,7 @@ Result<QString> runbookHtml(const Project &project)
     // The name becomes part of shell commands.
     for (const Finding &finding : validate(project)) {
         if (finding.rule == QLatin1String("cluster-name"))
-            return fail(ErrorKind::Usage, finding.text, finding.hint);
+            return fail(Error{ErrorKind::Usage, finding.text, finding.hint, {}});
     }
     const PostgresSettings &postgres = project.postgres;
     const QString directory = QStringLiteral("/srv/restore-") + project.cluster;

@@ -299,6 +299,16 @@ Identity identityOf(const Secrets &secrets, const QString &holder)
     return kept(secrets, secret_name::hostCertificate(owner), secret_name::hostKey(owner));
 }
 
+namespace {
+
+bool needsRenaming(const Project &project, const QString &name, const Identity &identity, bool hasRevocations)
+{
+    return (hasRevocations || hasBackupHost(project)) && needsUniqueName(project, name)
+           && readCertificate(identity.certificate).value_or(CertificateInfo()).commonName == name.left(64);
+}
+
+} // namespace
+
 Result<bool> completeCertificates(const Project &project, Secrets &secrets, const QDateTime &now,
                                   const QStringList &anew)
 {
@@ -317,9 +327,7 @@ Result<bool> completeCertificates(const Project &project, Secrets &secrets, cons
         const bool hasHostsKey = keyOwner(complete, name) != name;
         const bool needsNewKey =
             anew.contains(name) || isRevokedIn(complete, identity) || (hasHostsKey && !authority->key.isEmpty());
-        const bool needsNewName =
-            (hasRevocations || hasBackupHost(project)) && !authority->key.isEmpty() && needsUniqueName(project, name)
-            && readCertificate(identity.certificate).value_or(CertificateInfo()).commonName == name.left(64);
+        const bool needsNewName = !authority->key.isEmpty() && needsRenaming(project, name, identity, hasRevocations);
         if (!needsNewKey && !needsNewName
             && isGood(identity, *authority, certificateNames(project, *project.findHost(host)), now))
             continue;

@@ -30,7 +30,8 @@ void addForecast(BackupDisk &disk, const Repository &repository, const std::vect
     if (full.empty())
         return;
     disk.needed = full.back().repositorySize;
-    const double days = static_cast<double>(facts.clock / 1000 - full.front().stopped) / secondsPerDay;
+    const qint64 seconds = facts.clock / 1000 - full.front().stopped;
+    const double days = static_cast<double>(seconds) / secondsPerDay;
     if (days < 1 || !facts.directorySizes.contains(repository.path))
         return;
     // Beside the full backups: WAL, and the differential and incremental backups.

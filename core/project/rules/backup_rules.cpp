@@ -72,7 +72,7 @@ void checkSecondRepository(const Project &project, Findings &findings)
         return;
     // pgBackRest would take one repository inside another for files that do not belong there.
     const Repository first = repositoryOf(project, 1);
-    RepositorySettings atFirstPath = repositoryOf(project, 2);
+    Repository atFirstPath = repositoryOf(project, 2);
     atFirstPath.path = backup.path;
     const auto isInside = [](const QString &path, const QString &parent) {
         return isBelowOrEqual(path, parent + QStringLiteral("/archive"))

@@ -64,6 +64,14 @@ void askForSecurityUpdates(const Project &project, const Host &host, FactRequest
         request.watchedPackages << packagesOfCluster(project, host, platform);
 }
 
+void askForBackupHost(const Project &project, const Host &host, FactRequest &request)
+{
+    if (hasBackupHost(project) && (host.has(Role::Postgres) || host.has(Role::Backup)))
+        request.packages << QStringLiteral("pgbackrest");
+    if (isBackupHost(project, host))
+        request.files << tlsCertificateFile(project.cluster, backupTlsService);
+}
+
 void askForMemberReport(const Project &project, const Host &host, Look look, FactRequest &request)
 {
     if (!host.has(Role::Postgres) || project.isForeign())
@@ -103,10 +111,7 @@ FactRequest watchRequest(const Project &project, const Host &host, Look look)
     request.binDir = whole.binDir;
     if (host.has(Role::Postgres)) // the servers come with them
         request.packages << QStringLiteral("patroni");
-    if (hasBackupHost(project) && (host.has(Role::Postgres) || host.has(Role::Backup)))
-        request.packages << QStringLiteral("pgbackrest");
-    if (isBackupHost(project, host))
-        request.files << tlsCertificateFile(project.cluster, backupTlsService);
+    askForBackupHost(project, host, request);
     askForSecurityUpdates(project, host, request);
     request.etcdClientPort = whole.etcdClientPort;
     request.patroniUnit = whole.patroniUnit;

@@ -21,7 +21,7 @@ TEST(RevertOffer, NamesTheRevisionAtTheTarget)
     for (HostFacts &host : cluster.facts)
         putRecord(host, name, formatRecord(record));
     const auto offerAt = [&](int second) {
-        return QString(revertOffer(cluster.project, cluster.facts, QDateTime::fromSecsSinceEpoch(second)));
+        return revertOffer(cluster.project, cluster.facts, QDateTime::fromSecsSinceEpoch(second));
     };
     EXPECT_TRUE(offerAt(1500).contains("revert PROJECT --to 1"));
     EXPECT_TRUE(offerAt(2500).contains("revert PROJECT --to 2"));
