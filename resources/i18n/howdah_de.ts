@@ -3854,10 +3854,6 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
         <translation>Installieren Sie sie mit einem rollierenden Update.</translation>
     </message>
     <message>
-        <source>The package manager on %1 has not listed its security updates in time.</source>
-        <translation>Die Paketverwaltung auf %1 hat die Sicherheitsupdates nicht rechtzeitig aufgelistet.</translation>
-    </message>
-    <message>
         <source>List the updates.</source>
         <translation>Listen Sie die Updates auf.</translation>
     </message>
@@ -3960,6 +3956,10 @@ MIT-Lizenz, die Howdah-Entwickler. Symbole: Breeze, LGPL 3.</translation>
     <message>
         <source>The backup disk of %1 will be full within about %2.</source>
         <translation>Die Backup-Festplatte von %1 ist spätestens in etwa %2 voll.</translation>
+    </message>
+    <message>
+        <source>Could not list the security updates on %1: a package list is unreadable, or the package manager timed out.</source>
+        <translation>Die Sicherheitsupdates auf %1 konnten nicht ermittelt werden: Eine Paketliste ist nicht lesbar, oder der Paketmanager hat nicht rechtzeitig geantwortet.</translation>
     </message>
 </context>
 <context>

@@ -112,8 +112,10 @@ void addSecurityUpdates(const AlertInput &input, std::vector<Alert> &found)
         if (own.removeAll(QStringLiteral("?")) > 0)
             found.push_back(alertOn(
                 host, AlertKind::SecurityUpdate, AlertLevel::Unknown,
-                AlertText::tr("The package manager on %1 has not listed its security updates in time.").arg(host), {},
-                withCommand(AlertText::tr("List the updates."), taskCommand(TaskId::Update, "PROJECT --check"))));
+                AlertText::tr("Could not list the security updates on %1: a package list is unreadable, or the package "
+                              "manager timed out.")
+                    .arg(host),
+                {}, withCommand(AlertText::tr("List the updates."), taskCommand(TaskId::Update, "PROJECT --check"))));
         if (!own.isEmpty())
             hosts << host;
         packages << own;
